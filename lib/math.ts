@@ -119,13 +119,13 @@ export function expm1(x: number): number {
   return exponent === -1 ? 0.5 * reducedResult - 0.5 : (1 + reducedResult) * powerOfTwo(exponent) - 1;
 }
 
-/** The sine of x + low, where x is at most π/4 from 0 and `low` is the rounding error of x. */
-function sineNearZero(x: number, low: number): number {
+/** The sine of x + roundingError, where x is at most π/4 from 0. */
+function sineNearZero(x: number, roundingError: number): number {
   const z = x * x;
   const cube = z * x;
   const tail = 2.7557313707070068e-6 + z * (-2.5050760253406863e-8 + z * 1.58969099521155e-10);
   const series = 0.00833333333332249 + z * (-0.0001984126982985795 + z * tail);
-  return x - (z * (0.5 * low - cube * series) - low + cube * 0.16666666666666632);
+  return x - (z * (0.5 * roundingError - cube * series) - roundingError + cube * 0.16666666666666632);
 }
 
 /** The cosine of x + low, with the same limits as `sineNearZero`. */

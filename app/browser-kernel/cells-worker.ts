@@ -41,16 +41,16 @@ registerModule("seedrandom", () => seedrandom);
 registerLibrary();
 const host = new CellHost(postToPage);
 
-/** Calls the library's handler named `target` with the argument `question`. `number` is the request's id. */
-function handleLibraryRequest({ number, target, question }: LibraryRequest): FromCellsWorker {
+/** Calls the library's handler named `target`. */
+function handleLibraryRequest({ requestId, target, argument }: LibraryRequest): FromCellsWorker {
   let answer: unknown = null;
   try {
     loadLibrary();
-    answer = callCommHandler(target, question) ?? null;
+    answer = callCommHandler(target, argument) ?? null;
   } catch {
     // Reply with null, as for an unknown target.
   }
-  return { kind: "answered", number, answer };
+  return { kind: "answered", requestId, answer };
 }
 
 onPageMessage((data) => {

@@ -24,8 +24,7 @@ function handleRequest(compiler: Compiler, request: CompilerRequest): unknown {
   if (request.kind === "objections") return compiler.diagnose(request.draft, request.declarations);
   if (request.kind === "forget") return compiler.removeDeclarations(request.names, request.declarations);
   const { code, declarations } = request;
-  // "prepare" compiles a cell. `repeats` marks a rerun of the same code.
-  if (request.kind === "prepare") return compiler.prepare(code, declarations, request.repeats);
+  if (request.kind === "prepare") return compiler.prepare(code, declarations, request.isRerun);
   const content = { code, cursor_pos: request.position };
   const reply = request.kind === "complete" ? completeReply : inspectReply;
   return reply(compiler, declarations, content);
@@ -60,14 +59,14 @@ function warmUp(): void {
   if (!hasReceivedRequest) compilerInstance?.prepare('import * as distlab from "distlab";\ndistlab;', "");
 }
 
-/** Replies to one request with its result (`answer`) or an error message. `number` is the request's id. */
-function onMessage({ number, question: request }: ToCompiler): void {
+/** Replies to one request with its result or an error message. */
+function onMessage({ requestId, request }: ToCompiler): void {
   hasReceivedRequest = true;
   let reply: FromCompiler;
   try {
-    reply = { number, answer: handleRequest(compilerInstance!, request) };
+    reply = { requestId, result: handleRequest(compilerInstance!, request) };
   } catch (error) {
-    reply = { number, failure: error instanceof Error ? error.message : String(error) };
+    reply = { requestId, errorMessage: error instanceof Error ? error.message : String(error) };
   }
   postToPage(reply);
 }

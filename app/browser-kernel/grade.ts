@@ -87,7 +87,7 @@ export function writeAnswer(path: string, content: string): void {
 }
 
 /**
- * Runs an exercise's checks on the compiled answer in `judgement`, and posts progress and results as "told" messages.
+ * Runs an exercise's checks on the compiled answer in `judgement`, and posts progress and results.
  * It runs in a dedicated worker, which the page terminates on timeout.
  */
 export function judge({ checks: module, judgement }: Task): void {
@@ -102,7 +102,7 @@ export function judge({ checks: module, judgement }: Task): void {
   judgeScript(
     exercise,
     judgement,
-    (report) => postToPage({ kind: "told", told: report } satisfies FromCellsWorker),
+    (report) => postToPage({ kind: "judge report", report } satisfies FromCellsWorker),
     confinement,
   );
 }

@@ -40,12 +40,10 @@ export interface PartMessage {
 /** A request to the library, made outside any cell. */
 export interface LibraryRequest {
   readonly kind: "ask";
-  /** The request's id, which the reply repeats. */
-  readonly number: number;
+  readonly requestId: number;
   /** The name of the library's handler, such as "distlab.what-if". */
   readonly target: string;
-  /** The handler's argument. */
-  readonly question: object;
+  readonly argument: object;
 }
 
 /** An exercise as the build has prepared it for browsers. */
@@ -71,10 +69,10 @@ export type ToCellsWorker =
   | { readonly kind: "file"; readonly path: string; readonly content: string }
   /** Runs an exercise's checks on a compiled answer. */
   | { readonly kind: "judge"; readonly task: Task }
-  /** The reply to the `PageRequest` with the id `number`. */
-  | { readonly kind: "reply"; readonly number: number; readonly reply: PageReply }
+  /** The reply to a `PageRequest`. */
+  | { readonly kind: "reply"; readonly requestId: number; readonly reply: PageReply }
   /** The page failed to handle the request. */
-  | { readonly kind: "reply"; readonly number: number; readonly failure: string };
+  | { readonly kind: "reply"; readonly requestId: number; readonly failure: string };
 
 /** A worker's request to the page, which owns the compiler and starts workers. */
 export type PageRequest =
@@ -94,14 +92,14 @@ export type FromCellsWorker =
   | { readonly kind: "said"; readonly run: string; readonly type: string; readonly content: string }
   /** The run with the id `run` has ended. `ok` is false if its cell failed. */
   | { readonly kind: "ended"; readonly run: string; readonly ok: boolean }
-  /** A request to the page, with the id `number`. */
-  | ({ readonly kind: "request"; readonly number: number } & PageRequest)
+  /** A request to the page. */
+  | ({ readonly kind: "request"; readonly requestId: number } & PageRequest)
   /** A progress report or result from the checks that a `judge` message started. */
-  | { readonly kind: "told"; readonly told: JudgeMessage }
+  | { readonly kind: "judge report"; readonly report: JudgeMessage }
   /** Starts the time limit of a running answer; null cancels it. */
   | { readonly kind: "limit"; readonly limitMs: number | null }
   /** The reply to a `LibraryRequest`; `answer` is null if no handler replied. */
-  | { readonly kind: "answered"; readonly number: number; readonly answer: unknown };
+  | { readonly kind: "answered"; readonly requestId: number; readonly answer: unknown };
 
 /** Asks the compiler to type-check an answer. */
 export interface TypesRequest extends Omit<TypedFile, "root"> {
@@ -116,13 +114,13 @@ export interface TypesReply {
   readonly needsEditorCompiler: boolean;
 }
 
-/** A request to the compiler. `ToCompiler` adds a number, which the reply repeats. */
+/** A request to the compiler. `ToCompiler` adds an id, which the reply repeats. */
 export type CompilerRequest =
   /** Compiles an exercise's answer. `library` is the exercise's `values`: the code of what the answer may import. */
   | { readonly kind: "answer"; readonly answer: BundleOptions; readonly library: string | null }
   | TypesRequest
-  /** Compiles a cell. `declarations` is the .d.ts text of earlier cells; `repeats` marks a rerun of the same code. */
-  | { readonly kind: "prepare"; readonly code: string; readonly declarations: string; readonly repeats: boolean }
+  /** Compiles a cell. `declarations` is the .d.ts text of earlier cells. */
+  | { readonly kind: "prepare"; readonly code: string; readonly declarations: string; readonly isRerun: boolean }
   /** Lists the compiler's errors in a cell that is being edited. */
   | { readonly kind: "objections"; readonly draft: CellDraft; readonly declarations: string }
   /** Removes names from the declarations. */
@@ -136,16 +134,12 @@ export type CompilerRequest =
     };
 
 export interface ToCompiler {
-  /** The request's id, which the reply repeats. */
-  readonly number: number;
-  readonly question: CompilerRequest;
+  readonly requestId: number;
+  readonly request: CompilerRequest;
 }
 
 export interface FromCompiler {
-  /** The id of the request. */
-  readonly number: number;
-  /** The request's result. */
-  readonly answer?: unknown;
-  /** The error message, if the request failed. */
-  readonly failure?: string;
+  readonly requestId: number;
+  readonly result?: unknown;
+  readonly errorMessage?: string;
 }

@@ -16,10 +16,10 @@ export interface SeedsWorkerData {
 
 const task = workerData as SeedsWorkerData;
 
-/** A request to a thread: `try` checks seeds; `tell` shrinks the first failing runs and formats the report. */
+/** A request to a thread. For a report, it first shrinks the failing runs of `seedsToShrink`. */
 export type SeedsRequest =
-  | { readonly kind: "try"; readonly seeds: readonly number[] }
-  | { readonly kind: "tell"; readonly results: SeedResults; readonly seedsToShrink: readonly number[] };
+  | { readonly kind: "check"; readonly seeds: readonly number[] }
+  | { readonly kind: "report"; readonly results: SeedResults; readonly seedsToShrink: readonly number[] };
 
 /**
  * The result of checking some seeds, without shrinking. `total` counts seeds, and `events` simulated events.
@@ -33,10 +33,10 @@ export interface FormattedReport {
   readonly replay: string;
 }
 
-/** A thread's reply: "tried" answers "try", "told" answers "tell", and "failed" reports an error or a stuck handler. */
+/** A thread's reply. It has also failed if a handler is stuck. */
 export type SeedsResponse =
-  | ({ readonly kind: "tried" } & SeedResults)
-  | ({ readonly kind: "told" } & FormattedReport)
+  | ({ readonly kind: "checked" } & SeedResults)
+  | ({ readonly kind: "reported" } & FormattedReport)
   | { readonly kind: "failed"; readonly message: string };
 
 function handleRequest(request: SeedsRequest, file: UserFile): SeedsResponse {
@@ -44,13 +44,13 @@ function handleRequest(request: SeedsRequest, file: UserFile): SeedsResponse {
     ...(task.usesAdversary ? seedOptionsWithAdversary : seedOptionsOf)(file),
     onProgress: () => undefined,
   };
-  if (request.kind === "try") {
+  if (request.kind === "check") {
     const { total, failing, neverHeld, notJudged, remarks, events } = checkSeeds({
       ...options,
       seeds: request.seeds,
       shrink: false,
     });
-    return { kind: "tried", total, failing, neverHeld, notJudged, remarks: [...remarks, ...file.remarks], events };
+    return { kind: "checked", total, failing, neverHeld, notJudged, remarks: [...remarks, ...file.remarks], events };
   }
   const shrunkReport =
     request.seedsToShrink.length === 0 ? { replay: "" } : checkSeeds({ ...options, seeds: request.seedsToShrink });
@@ -60,7 +60,7 @@ function handleRequest(request: SeedsRequest, file: UserFile): SeedsResponse {
   const replay = file.runExport
     ? report.replay
     : report.replay.replace(/\.\.\.run\(\d+\)(.*), properties/, "...toSimulation(setup)$1");
-  return { kind: "told", text: [report, ...diagrams].join("\n\n"), replay };
+  return { kind: "reported", text: [report, ...diagrams].join("\n\n"), replay };
 }
 
 // Another thread polls this one to detect a handler that never returns.

@@ -268,7 +268,7 @@ export class Cluster {
     isDone: (status: HostStatus) => boolean,
   ): Promise<HostStatus | undefined> {
     this.protocols[node] = oneShotClient(this.protocol, this.servers, task);
-    await this.startProcess(node, { kind: "visitor", node, errand: task }, [node]);
+    await this.startProcess(node, { kind: "visitor", node, task }, [node]);
     const member = this.members.get(node);
     // The cluster has ended meanwhile.
     if (member === undefined) return undefined;
@@ -321,9 +321,9 @@ export class Cluster {
     for (const node of nodes) this.processOf[node] = process;
     const { epochMs, id: cluster } = this;
     const spec = {
-      protocol: this.protocol.name,
+      protocolName: this.protocol.name,
       module: this.protocol.module,
-      servers: this.options.nodes,
+      serverCount: this.options.nodes,
       part: job,
       process,
       cluster,

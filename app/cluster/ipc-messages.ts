@@ -4,23 +4,21 @@ import type { ClusterProtocol } from "./catalogue";
 import type { LoadOptions } from "./workload";
 import type { ClientTask } from "./one-shot-client";
 
-/** A process's job: one server, the clients of a load, or a one-shot client (`visitor`) with its task (`errand`). */
+/** A process's job: one server, the clients of a load, or a one-shot client (`visitor`). */
 export type ProcessJob =
   | { readonly kind: "server"; readonly node: NodeId }
   | { readonly kind: "load"; readonly load: LoadOptions }
-  | { readonly kind: "visitor"; readonly node: NodeId; readonly errand: ClientTask };
+  | { readonly kind: "visitor"; readonly node: NodeId; readonly task: ClientTask };
 
 /** Which events are traced. "history" records the clients' operations, but not every message. */
 export type TraceLevel = "all" | "history" | "none";
 
 /** The configuration that a process receives when it starts. */
 export interface ProcessSpec {
-  /** The protocol's name. */
-  readonly protocol: string;
+  readonly protocolName: string;
   /** For a user's file: the bundle to load the protocol from. */
   readonly module: ClusterProtocol["module"];
-  /** The number of servers in the cluster. */
-  readonly servers: number;
+  readonly serverCount: number;
   /** The nodes that this process runs. */
   readonly part: ProcessJob;
   /** The process's name. */
@@ -50,7 +48,7 @@ export type ToProcess =
   | { readonly kind: "slow"; readonly node: NodeId; readonly delayMs: number }
   | { readonly kind: "status" }
   /** Blocks the process while a file exists. Replaces SIGSTOP on Windows. */
-  | { readonly kind: "stand still"; readonly while: string }
+  | { readonly kind: "stand still"; readonly markerPath: string }
   | { readonly kind: "stop" };
 
 export type FromProcess =

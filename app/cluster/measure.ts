@@ -77,14 +77,14 @@ export async function measureFailover(options: MeasureOptions, processScript: st
  * the acknowledged appends to the clients' own keys, and `lost` those of them that are missing at the end.
  */
 function checkHistory(trace: Trace): Omit<MeasuredCluster, keyof ClusterFigures> {
-  const { verdict, acknowledged, open, journal, lost } = judgeClientHistory(trace);
+  const { verdict, acknowledged, unanswered, journalEntries, lostEntries } = judgeClientHistory(trace);
   return {
     verdict: verdict.verdict,
     why: String(verdict),
     acknowledged,
-    unknown: open,
-    journal,
-    lost: lost.length,
+    unknown: unanswered,
+    journal: journalEntries,
+    lost: lostEntries.length,
   };
 }
 

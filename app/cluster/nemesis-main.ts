@@ -170,22 +170,30 @@ class NemesisRunner {
 }
 
 function outcomeOf({ judgement, failures }: NemesisResult): Outcome {
-  // `lost` lists acknowledged appends that the final reads missed. `holds` means linearizable, with none lost.
-  const { verdict, lost, holds } = judgement;
+  const { verdict, lostEntries, holds } = judgement;
   if (failures.length > 0) return "failed";
   if (holds) return "holds";
   // A check that timed out has not shown a violation.
-  return verdict.verdict === "violation" || lost.length > 0 ? "violated" : "failed";
+  return verdict.verdict === "violation" || lostEntries.length > 0 ? "violated" : "failed";
 }
 
-function outcomeText({ judgement, blows: faults, failures }: NemesisResult): string {
+function outcomeText({ judgement, faultCounts: faults, failures }: NemesisResult): string {
   const faultCounts = Object.entries(faults).map(([kind, count]) => `${kind} ${count}`);
   const failureLines = failures.map((failure) => `\nFAILED: ${failure}`).join("");
   return `${faultCounts.join(", ")}\n${judgementText(judgement)}${failureLines}`.replaceAll("\n", "\n  ");
 }
 
-function asJson({ seed, judgement, blows: faults, failures }: NemesisResult & { readonly seed: number }): object {
-  // `open` counts the unanswered operations, and `journal` the acknowledged appends that were checked for loss.
-  const { holds, acknowledged, open, journal, lost, verdict } = judgement;
-  return { seed, holds, verdict: verdict.verdict, acknowledged, open, journal, lost, blows: faults, failures };
+function asJson({ seed, judgement, faultCounts: faults, failures }: NemesisResult & { readonly seed: number }): object {
+  const { holds, acknowledged, unanswered, journalEntries, lostEntries, verdict } = judgement;
+  return {
+    seed,
+    holds,
+    verdict: verdict.verdict,
+    acknowledged,
+    open: unanswered,
+    journal: journalEntries,
+    lost: lostEntries,
+    blows: faults,
+    failures,
+  };
 }

@@ -31,8 +31,7 @@ export interface NemesisOptions {
 export interface NemesisResult {
   /** The result of checking the clients' history for linearizability and lost writes. */
   readonly judgement: Judgement;
-  /** The number of injected faults of each kind. */
-  readonly blows: { readonly [kind in Fault["kind"]]: number };
+  readonly faultCounts: { readonly [kind in Fault["kind"]]: number };
   /** Messages of processes that failed. Each indicates a bug. */
   readonly failures: readonly string[];
 }
@@ -62,7 +61,7 @@ export async function runNemesis(options: NemesisOptions): Promise<NemesisResult
       throw new Error(`the mended cluster did not answer within ${recoveryTimeoutMs / 1000} s (seed ${options.seed})`);
     }
     await cluster.end(true);
-    return { judgement: judgeClientHistory((await cluster.mergedTrace()).trace), blows: faultCounts, failures };
+    return { judgement: judgeClientHistory((await cluster.mergedTrace()).trace), faultCounts, failures };
   } finally {
     await cluster.end(false);
   }
@@ -87,7 +86,7 @@ class Nemesis {
     private readonly onLog: (message: string) => void,
   ) {}
 
-  async run({ seed, seconds }: NemesisOptions): Promise<NemesisResult["blows"]> {
+  async run({ seed, seconds }: NemesisOptions): Promise<NemesisResult["faultCounts"]> {
     const { cluster } = this;
     const beginMs = cluster.nowMs;
     const injections: Promise<void>[] = [];

@@ -22,7 +22,7 @@ export class ProcessPauser {
     if (!this.child.connected) return false;
     mkdirSync(dirname(this.file), { recursive: true });
     writeFileSync(this.file, "");
-    const message: ToProcess = { kind: "stand still", while: this.file };
+    const message: ToProcess = { kind: "stand still", markerPath: this.file };
     return this.child.send(message);
   }
 

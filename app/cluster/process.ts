@@ -14,18 +14,19 @@ function sendToParent(message: FromProcess): void {
   if (process.connected) process.send!(message);
 }
 
-/** The protocol of each node in this process. A "visitor" is a one-shot client, and its `errand` is its task. */
+/** The protocol of each node in this process. A "visitor" is a one-shot client. */
 async function nodesOf({
-  protocol,
+  protocolName,
   module,
-  servers,
+  serverCount,
   part: job,
 }: ProcessSpec): Promise<{ readonly [node: NodeId]: AnyProtocol }> {
-  const clusterProtocol = module === undefined ? findProtocol(protocol) : await loadUserProtocol(protocol, module);
-  const serverProtocols = clusterProtocol.servers(servers);
+  const clusterProtocol =
+    module === undefined ? findProtocol(protocolName) : await loadUserProtocol(protocolName, module);
+  const serverProtocols = clusterProtocol.servers(serverCount);
   if (job.kind === "server") return { [job.node]: serverProtocols[job.node]! };
   if (job.kind === "visitor")
-    return { [job.node]: oneShotClient(clusterProtocol, Object.keys(serverProtocols), job.errand) };
+    return { [job.node]: oneShotClient(clusterProtocol, Object.keys(serverProtocols), job.task) };
   const client = clusterProtocol.client!;
   const { load } = job;
   return Object.fromEntries(
@@ -84,8 +85,8 @@ async function handleMessage(message: ToProcess): Promise<void> {
     case "status":
       return sendToParent({ kind: "status", status: host!.status() });
     case "stand still":
-      // Replaces SIGSTOP on Windows. `while` is the file's path.
-      return blockWhileFileExists(message.while);
+      // Replaces SIGSTOP on Windows.
+      return blockWhileFileExists(message.markerPath);
     case "stop":
       return stop();
   }

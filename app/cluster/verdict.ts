@@ -8,11 +8,11 @@ export interface Judgement {
   /** The number of acknowledged operations. */
   readonly acknowledged: number;
   /** The number of operations without a reply, whose outcome is unknown. */
-  readonly open: number;
+  readonly unanswered: number;
   /** The number of acknowledged journal entries. A journal is a key to which only one client appends. */
-  readonly journal: number;
+  readonly journalEntries: number;
   /** The acknowledged journal entries that the final reads did not return. */
-  readonly lost: readonly string[];
+  readonly lostEntries: readonly string[];
   /** Whether the history is linearizable and no entry is lost. */
   readonly holds: boolean;
 }
@@ -36,9 +36,9 @@ export function judgeClientHistory(trace: Trace): Judgement {
   return {
     verdict,
     acknowledged: acknowledged.length,
-    open: history.length - acknowledged.length,
-    journal: entries.length,
-    lost: lost.map(({ client, entry }) => `${client}'s entry ${entry}`),
+    unanswered: history.length - acknowledged.length,
+    journalEntries: entries.length,
+    lostEntries: lost.map(({ client, entry }) => `${client}'s entry ${entry}`),
     holds: verdict.verdict === "linearizable" && lost.length === 0,
   };
 }
@@ -70,13 +70,13 @@ function lastReads(acknowledged: readonly Operation[]): ReadonlyMap<string, read
 }
 
 /** Formats the judgement as a few lines for the terminal. */
-export function judgementText({ verdict, acknowledged, open, journal, lost }: Judgement): string {
-  const lines = [`${acknowledged} operations acknowledged, ${open} without an answer`, String(verdict)];
-  if (journal > 0) {
+export function judgementText({ verdict, acknowledged, unanswered, journalEntries, lostEntries }: Judgement): string {
+  const lines = [`${acknowledged} operations acknowledged, ${unanswered} without an answer`, String(verdict)];
+  if (journalEntries > 0) {
     lines.push(
-      lost.length === 0
-        ? `all ${journal} acknowledged journal entries are there`
-        : `LOST: ${lost.length} of ${journal} acknowledged journal entries: ${lost.slice(0, 5).join(", ")}`,
+      lostEntries.length === 0
+        ? `all ${journalEntries} acknowledged journal entries are there`
+        : `LOST: ${lostEntries.length} of ${journalEntries} acknowledged journal entries: ${lostEntries.slice(0, 5).join(", ")}`,
     );
   }
   return lines.join("\n");

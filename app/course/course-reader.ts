@@ -177,8 +177,8 @@ async function isBuiltInShortAnswer(folder: string, id: string): Promise<boolean
 
 /** Reads the chapters and the learner's notebooks, and caches each until its file changes. */
 export class CourseReader {
-  /** Parsed notebooks by path. `stamp` is the file's modification time and size when it was read. */
-  private readonly cache = new Map<string, { readonly stamp: string; readonly chapter: ChapterInfo }>();
+  /** Parsed notebooks by path. */
+  private readonly cache = new Map<string, { readonly mtimeAndSize: string; readonly chapter: ChapterInfo }>();
   /** Notebook folders by priority. The learner's copies of chapters come last, since they may be out of date. */
   private readonly folders: readonly string[];
   /** The folder of the learner's edited copies of chapters. */
@@ -226,10 +226,10 @@ export class CourseReader {
   private async read(id: string, folder: string): Promise<ChapterInfo> {
     const path = join(folder, `${id}.ipynb`);
     const { mtimeMs, size } = await stat(path).catch(() => ({ mtimeMs: 0, size: 0 }));
-    const stamp = `${mtimeMs} ${size}`;
+    const mtimeAndSize = `${mtimeMs} ${size}`;
     const cached = this.cache.get(path);
-    const chapter = cached?.stamp === stamp ? cached.chapter : await readChapter(path, id, this.scope);
-    this.cache.set(path, { stamp, chapter });
+    const chapter = cached?.mtimeAndSize === mtimeAndSize ? cached.chapter : await readChapter(path, id, this.scope);
+    this.cache.set(path, { mtimeAndSize, chapter });
     return chapter;
   }
 

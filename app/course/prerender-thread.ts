@@ -6,12 +6,17 @@ import type { PrerenderResponse, PrerenderRequest, PageRenderer } from "./preren
 const rendererUrl = new URL("../prerender/main.js", import.meta.url).href;
 const renderer = import(rendererUrl) as Promise<PageRenderer>;
 
-async function handleRequest({ number, indexHtml, hydration, notebook }: PrerenderRequest): Promise<PrerenderResponse> {
+async function handleRequest({
+  requestId,
+  indexHtml,
+  hydration,
+  notebook,
+}: PrerenderRequest): Promise<PrerenderResponse> {
   try {
     const { chapterPage } = await renderer;
-    return { number, page: await chapterPage(indexHtml, hydration, notebook) };
+    return { requestId, html: await chapterPage(indexHtml, hydration, notebook) };
   } catch (error) {
-    return { number, error: error instanceof Error ? (error.stack ?? error.message) : String(error) };
+    return { requestId, error: error instanceof Error ? (error.stack ?? error.message) : String(error) };
   }
 }
 

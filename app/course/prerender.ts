@@ -10,18 +10,18 @@ export interface PageRenderer {
   chapterPage(indexHtml: string, hydration: ChapterHydrationData, notebook: unknown): Promise<string | null>;
 }
 
-/** A message to the worker thread. The response has the same `number`. A null `notebook` requests the cached page. */
+/** A message to the worker thread. A null `notebook` requests the cached page. */
 export interface PrerenderRequest {
-  readonly number: number;
+  readonly requestId: number;
   readonly indexHtml: string;
   readonly hydration: ChapterHydrationData;
   readonly notebook: unknown;
 }
 
-/** The reply to the request with this `number`. `page` is the HTML; null if a cached page was requested in vain. */
+/** `html` is null if a cached page was requested in vain. */
 export type PrerenderResponse =
-  | { readonly number: number; readonly page: string | null }
-  | { readonly number: number; readonly error: string };
+  | { readonly requestId: number; readonly html: string | null }
+  | { readonly requestId: number; readonly error: string };
 
 interface PendingRequest {
   resolve(page: string | null): void;
@@ -32,7 +32,7 @@ interface PendingRequest {
 export class Prerenderer {
   #thread: Worker | null = null;
   #requestCount = 0;
-  /** The unanswered requests, by their `number`. */
+  /** The unanswered requests, by id. */
   readonly #pendingRequests = new Map<number, PendingRequest>();
 
   /** Starts the thread early, so that the first page need not wait for it. */
@@ -45,10 +45,10 @@ export class Prerenderer {
     const thread = new Worker(join(courseRoot(), "app/dist/course/prerender-thread.js"), { execArgv: [] });
     thread.unref();
     thread.on("message", (response: PrerenderResponse) => {
-      const request = this.#pendingRequests.get(response.number);
-      this.#pendingRequests.delete(response.number);
+      const request = this.#pendingRequests.get(response.requestId);
+      this.#pendingRequests.delete(response.requestId);
       if (this.#pendingRequests.size === 0) thread.unref();
-      if ("page" in response) request?.resolve(response.page);
+      if ("html" in response) request?.resolve(response.html);
       else request?.reject(new Error(response.error));
     });
     const rejectAll = (reason: unknown): void => {
@@ -80,11 +80,11 @@ export class Prerenderer {
   #sendRequest(indexHtml: string, hydration: ChapterHydrationData, notebook: object | null): Promise<string | null> {
     this.prepare();
     this.#requestCount += 1;
-    const number = this.#requestCount;
+    const requestId = this.#requestCount;
     return new Promise((resolve, reject) => {
-      this.#pendingRequests.set(number, { resolve, reject });
+      this.#pendingRequests.set(requestId, { resolve, reject });
       this.#thread!.ref();
-      this.#thread!.postMessage({ number, indexHtml, hydration, notebook } satisfies PrerenderRequest, []);
+      this.#thread!.postMessage({ requestId, indexHtml, hydration, notebook } satisfies PrerenderRequest, []);
     });
   }
 

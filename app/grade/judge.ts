@@ -146,27 +146,27 @@ async function judgeTogether(
   answers: readonly CompiledAnswer[],
   settings: JudgeSettings,
 ): Promise<ReadonlyMap<string, Report> | null> {
-  const { judged: output, nonce } = await runTask(entry, answers, settings);
+  const { output, nonce } = await runTask(entry, answers, settings);
   const reports = answers.map(({ id }) => [id, parseReport(output.report, nonce, id)] as const);
   return output.ending.kind === "done" && reports.every(([, { isDone }]) => isDone) ? new Map(reports) : null;
 }
 
 async function judgeSeparately(entry: string, answer: CompiledAnswer, settings: JudgeSettings): Promise<Report> {
-  const { judged: output, nonce } = await runTask(entry, [answer], settings);
+  const { output, nonce } = await runTask(entry, [answer], settings);
   const report = parseReport(output.report, nonce, answer.id);
   if (!report.isDone || output.ending.kind !== "done") recordEarlyExit(output, settings.limits, report);
   return report;
 }
 
-/** Runs the judge's script `entry`. Returns its output (`judged`) and the secret that marks genuine report lines. */
+/** Runs the judge's script `entry`. Returns its output and the secret that marks genuine report lines. */
 async function runTask(
   entry: string,
   answers: readonly CompiledAnswer[],
   { seedOffset, checkMs: checkMsMax, drawings, sandbox, limits, scratch, stage }: JudgeSettings,
-): Promise<{ readonly judged: JudgeOutput; readonly nonce: string }> {
+): Promise<{ readonly output: JudgeOutput; readonly nonce: string }> {
   const nonce = randomBytes(16).toString("hex");
   const task: JudgeTask = { nonce, answers, seedOffset, drawings, checkMsMax, stage };
-  return { judged: await runJudge({ sandbox, limits, entry, task: JSON.stringify(task), folder: scratch }), nonce };
+  return { output: await runJudge({ sandbox, limits, entry, task: JSON.stringify(task), folder: scratch }), nonce };
 }
 
 /** The judge's parsed report on one answer. */

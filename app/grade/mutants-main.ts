@@ -76,7 +76,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   return writeTestReport(examinations) > 0 ? 1 : 0;
 }
 
-/** Runs each exercise's checks on its starter code (`stub`), its mutants (`wrong`) and its solutions (`right`). */
+/** Runs each exercise's checks on its starter code, its mutants and its solutions. */
 async function examineAll(
   root: string,
   ids: readonly string[],
@@ -97,7 +97,11 @@ async function examineAll(
 
 const concurrencyLimit = pLimit(2);
 
-const answersOf = ({ stub, wrong, right }: Examination): readonly JudgedAnswer[] => [stub, ...wrong, ...right];
+const answersOf = ({ stubResult, mutantResults, solutionResults }: Examination): readonly JudgedAnswer[] => [
+  stubResult,
+  ...mutantResults,
+  ...solutionResults,
+];
 
 function problemsOf(examination: Examination): readonly string[] {
   const answerProblems = answersOf(examination).flatMap(({ label, problem }) =>
@@ -107,14 +111,14 @@ function problemsOf(examination: Examination): readonly string[] {
 }
 
 function formatSummary(examination: Examination): string {
-  const { id, wrong, right } = examination;
+  const { id, mutantResults, solutionResults } = examination;
   const lines = problemsOf(examination).map((problem) => `✗ ${problem}`);
-  return [...lines, `${id}: ${wrong.length} wrong answers, ${right.length} right ones`].join("\n");
+  return [...lines, `${id}: ${mutantResults.length} wrong answers, ${solutionResults.length} right ones`].join("\n");
 }
 
 /** Formats the feedback that a learner would get for each mistake. */
 function formatFeedback(examination: Examination): string {
-  const parts = examination.wrong.map(({ mutant, result }) => {
+  const parts = examination.mutantResults.map(({ mutant, result }) => {
     const firstFailure = result.checks.find(({ passed }) => !passed);
     const feedback = firstFailure === undefined ? "  passes all checks" : indent(grading.explainCheck(firstFailure));
     return `${mutant!.name}: ${mutant!.mistake}\n${feedback}`;
@@ -131,9 +135,11 @@ const indent = (text: string): string =>
 
 /** Counts the mutants that were caught (`killed`), all mutants, and the right answers that failed (`falseAlarms`). */
 function totalsOf(examinations: readonly Examination[]) {
-  const wrong = examinations.flatMap((examination) => examination.wrong);
+  const wrong = examinations.flatMap((examination) => examination.mutantResults);
   const readErrors = examinations.flatMap((examination) => examination.readErrors);
-  const rightAnswerProblems = examinations.flatMap((examination) => examination.right).map(({ problem }) => problem);
+  const rightAnswerProblems = examinations
+    .flatMap((examination) => examination.solutionResults)
+    .map(({ problem }) => problem);
   const falseAlarms = rightAnswerProblems.filter((problem) => problem !== undefined).length;
   return {
     killed: wrong.filter(isKilled).length,

@@ -64,16 +64,12 @@ export function extractAnswerSource(cells: readonly AnswerCell[], requiredNames:
 function splitCell({ source, isAnswer }: AnswerCell): readonly CellStatement[] {
   const statements = statementsOf(source).toSorted((a, b) => a.from - b.from);
   return statements.map(
-    (
-      { from, to, declares, now: immediateUses, later: deferredUses, waits: hasTopLevelAwait },
-      index,
-    ): CellStatement => {
+    ({ from, to, declares, immediateUses, deferredUses, hasTopLevelAwait }, index): CellStatement => {
       // Include the comments above the statement.
       const text = source.slice(statements[index - 1]?.to ?? 0, to);
       const names = hasTopLevelAwait ? [] : [...declares.keys()];
-      // `use.changed` is the depth to which a value may be mutated, and 0 for a read.
       const changedNames = [...immediateUses]
-        .filter(([, use]) => use.assigned || use.changed !== 0)
+        .filter(([, use]) => use.isReassigned || use.mutationDepth !== 0)
         .map(([name]) => name);
       return {
         text,

@@ -48,7 +48,7 @@ function missingImportsOf(cells: readonly Cell[]): ReadonlyMap<Cell, readonly st
       const { inputs, names } = inputsById.get(idOf(cell))!;
       const imported = importedIn.get(cell) ?? onMainPath;
       const used = new Set(
-        [...inputs.values(), ...names.values()].flatMap(({ importOf }) => libraryNameOf(importOf) ?? []),
+        [...inputs.values(), ...names.values()].flatMap(({ importStatement }) => libraryNameOf(importStatement) ?? []),
       );
       const missing = [...used].filter((name) => isExercise(cell) || !(onMainPath.has(name) || imported.has(name)));
       const clauses = sourceOf(cell).match(/^import\b[^;]*?\bfrom "distlab"/gm) ?? [];
@@ -111,8 +111,8 @@ function dependencyProblems(cells: readonly Cell[]): string[] {
     const id = idOf(cell);
     if (!mainIds.has(id) && !isExercise(cell)) return [];
     const { inputs, names } = inputsById.get(id)!;
-    return [...new Map([...names, ...inputs])].flatMap(([name, { cell: changedIn, declaredIn, importOf }]) => {
-      if (libraryNameOf(importOf) !== undefined) return [];
+    return [...new Map([...names, ...inputs])].flatMap(([name, { cell: changedIn, declaredIn, importStatement }]) => {
+      if (libraryNameOf(importStatement) !== undefined) return [];
       if (isExercise(cell)) return [`the exercise's cell ${id} needs ${name} from ${changedIn}`];
       const deeperId = [declaredIn ?? changedIn, changedIn].find((one) => !mainIds.has(one));
       if (deeperId === undefined) return [];

@@ -76,17 +76,21 @@ export function reopenRejected(notebook: Notebook, id: string): Notebook {
   return { ...notebook, cells: notebook.cells.toSpliced(index + 1, 0, other) };
 }
 
-/** Merges a cell that both sides have. In a conflict, `cell` is my version and `other` is theirs. */
-function mergeCell(base: AncestorCell | undefined, mine: Cell, theirs: Cell): { cell: Cell; other: Cell | null } {
+/** Merges a cell that both sides have. In a conflict, `cell` is my version. */
+function mergeCell(
+  base: AncestorCell | undefined,
+  mine: Cell,
+  theirs: Cell,
+): { cell: Cell; theirVersion: Cell | null } {
   const mineChanged = base === undefined || !sameText(base, mine);
   const theirsChanged = base === undefined || !sameText(base, theirs);
   if (!mineChanged || sameText(mine, theirs)) {
     // With equal texts, take the outputs of the side that ran the cell; `mine` if both did.
     const mineWasRun = base?.outputs !== undefined && mine.outputs !== base.outputs;
-    return { cell: sameText(mine, theirs) && mineWasRun ? mine : theirs, other: null };
+    return { cell: sameText(mine, theirs) && mineWasRun ? mine : theirs, theirVersion: null };
   }
-  if (!theirsChanged) return { cell: mine, other: null };
-  return { cell: mine, other: theirs };
+  if (!theirsChanged) return { cell: mine, theirVersion: null };
+  return { cell: mine, theirVersion: theirs };
 }
 
 /** The index in `into` for a cell of `order`: after its nearest predecessor that `into` contains. */
@@ -140,13 +144,13 @@ export function merge(
   for (const id of mergeOrder(base, mine, theirs)) {
     const [myCell, theirCell] = [myCells.get(id), theirCells.get(id)];
     if (myCell !== undefined && theirCell !== undefined) {
-      const { cell, other } = mergeCell(baseCells.get(id), myCell, theirCell);
+      const { cell, theirVersion } = mergeCell(baseCells.get(id), myCell, theirCell);
       cells.push(combine?.(cell === myCell ? theirCell : myCell, cell, baseCells.get(id)) ?? cell);
-      if (other === null) continue;
+      if (theirVersion === null) continue;
       const otherId = uniqueCellId(`${id}-other`, usedIds);
       usedIds.add(otherId);
       conflicts.push(otherId);
-      cells.push({ ...other, id: otherId, metadata: withConflictMark(other.metadata, id) });
+      cells.push({ ...theirVersion, id: otherId, metadata: withConflictMark(theirVersion.metadata, id) });
       continue;
     }
     const oneSidedCell = myCell ?? theirCell;

@@ -136,14 +136,14 @@ export function fromText(source: string, previous?: Notebook): Notebook {
     .replace(/^\uFEFF/, "")
     .replace(/\r\n?/g, "\n")
     .split("\n");
-  const { metadata, end } = readHeader(lines);
-  const cells = readCells(lines, end);
+  const { metadata, bodyStart } = readHeader(lines);
+  const cells = readCells(lines, bodyStart);
   const notebook: Notebook = { nbformat: 4, nbformat_minor: 5, metadata, cells };
   return copyPreviousOutputs(canonicalNotebook(notebook), previous);
 }
 
-/** Parses the header between the two `---` lines. `end` is the index of the first line after it. */
-function readHeader(lines: readonly string[]): { readonly metadata: JsonObject; readonly end: number } {
+/** Parses the header between the two `---` lines. */
+function readHeader(lines: readonly string[]): { readonly metadata: JsonObject; readonly bodyStart: number } {
   const start = lines.findIndex((line) => line.trim() !== "");
   if (start < 0 || lines[start]!.trim() !== "---") throw new TextFormError(Math.max(start, 0) + 1, "expected ---");
   const end = lines.findIndex((line, index) => index > start && line.trim() === "---");
@@ -164,7 +164,7 @@ function readHeader(lines: readonly string[]): { readonly metadata: JsonObject; 
   const otherMetadata = isObject(rest) ? rest : {};
   return {
     metadata: Object.keys(courseMetadata).length > 0 ? { ...otherMetadata, distlab: courseMetadata } : otherMetadata,
-    end: end + 1,
+    bodyStart: end + 1,
   };
 }
 

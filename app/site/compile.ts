@@ -44,11 +44,8 @@ export function openCompiler(folder: string): Compile {
     });
 }
 
-/**
- * Runs the compiler's web worker script in a VM context, where it replies to messages synchronously. `program` is that
- * script's text, and `types` is the JSON of the type declarations that it compiles against.
- */
-function startCompiler(program: string, types: string): Compile {
+/** Runs the compiler's web worker script in a VM context, where it replies to messages synchronously. */
+function startCompiler(workerScript: string, declarationsJson: string): Compile {
   let reply: FromCompiler | undefined;
   // Use an ordinary global object: in a contextified one, every access to a global is slow.
   const context = Object.assign(createContext(constants.DONT_CONTEXTIFY), {
@@ -58,15 +55,14 @@ function startCompiler(program: string, types: string): Compile {
       reply = message;
     },
   }) as { onmessage?: (event: { readonly data: unknown }) => void };
-  runInContext(program, context, { filename: "compile.js" });
-  context.onmessage!({ data: types });
+  runInContext(workerScript, context, { filename: "compile.js" });
+  context.onmessage!({ data: declarationsJson });
   return (code, declarations) => {
-    // "prepare" compiles a cell. `number` is the request's id, and `repeats` would mark a rerun.
-    const request: ToCompiler = { number: 0, question: { kind: "prepare", code, declarations, repeats: false } };
+    const request: ToCompiler = { requestId: 0, request: { kind: "prepare", code, declarations, isRerun: false } };
     context.onmessage!({ data: request });
-    if (reply?.failure !== undefined) throw new Error(reply.failure);
+    if (reply?.errorMessage !== undefined) throw new Error(reply.errorMessage);
     // Copy the result out of the other context as JSON, which is also how the browser receives it.
-    return JSON.parse(JSON.stringify(reply?.answer)) as PreparedCell;
+    return JSON.parse(JSON.stringify(reply?.result)) as PreparedCell;
   };
 }
 

@@ -19,19 +19,18 @@ export interface MergedChapter {
 /** One side of the merge: the learner's copy, or the course's new chapter. */
 export interface MergeSide {
   readonly notebook: Notebook;
-  /** The digests of the notebook's file and cells. */
-  readonly marks: ChapterDigests;
+  readonly digests: ChapterDigests;
 }
 
 /** @returns null if the learner has changed nothing, so that the new chapter simply replaces the copy */
 export function mergeChapterUpdate(base: ChapterDigests, mine: MergeSide, theirs: MergeSide): MergedChapter | null {
   // Both list cell ids. The cells in `ran` differ only in their outputs.
-  const { edited, ran } = changedCellsSince(base, mine.marks);
+  const { edited, ran } = changedCellsSince(base, mine.digests);
   if (edited.length === 0 && ran.length === 0) return null;
   /** Whether a cell is the course's side of an open conflict, which the course has changed or removed since. */
   const isOutdatedConflict = (cell: Cell): boolean => {
-    const [id, { text }] = [otherVersionOf(cell), digestsOfCell(mine.marks, cell.id)];
-    return id !== null && text === digestsOfCell(base, id).text && text !== digestsOfCell(theirs.marks, id).text;
+    const [id, { text }] = [otherVersionOf(cell), digestsOfCell(mine.digests, cell.id)];
+    return id !== null && text === digestsOfCell(base, id).text && text !== digestsOfCell(theirs.digests, id).text;
   };
   const myNotebook = { ...mine.notebook, cells: mine.notebook.cells.filter((cell) => !isOutdatedConflict(cell)) };
   const merged = merge(
@@ -84,7 +83,7 @@ function reconstructBase(
 ): AncestorCell[] {
   return Object.keys(base.cells).map((id) => {
     const { text } = digestsOfCell(base, id);
-    const unchangedSide = [mine, theirs].find(({ marks: digests }) => digestsOfCell(digests, id).text === text);
+    const unchangedSide = [mine, theirs].find(({ digests }) => digestsOfCell(digests, id).text === text);
     const cellOf = ({ notebook }: MergeSide): Cell | undefined => notebook.cells.find((cell) => cell.id === id);
     // If neither side has the text any more, use a placeholder that differs from both.
     const { kind, source } = (unchangedSide && cellOf(unchangedSide)) ?? {

@@ -35,8 +35,8 @@ export interface NotebookModel {
 }
 
 export interface ReadersWork {
-  /** Loads the table of contents. `isCourse` is false on a Jupyter server, which has no exercises or progress. */
-  loadMap(): Promise<{ readonly map: CourseMap; readonly isCourse: boolean }>;
+  /** Loads the table of contents. A plain Jupyter server has no exercises or progress. */
+  loadMap(): Promise<{ readonly map: CourseMap; readonly hasCourseApi: boolean }>;
   /** Loads the search index. */
   searchEntries(): Promise<readonly SearchIndexEntry[]>;
   /** Loads each chapter's "Summary" section. */

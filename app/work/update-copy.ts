@@ -38,14 +38,14 @@ export interface ChapterCopyStorage {
 }
 
 /**
- * Parses a chapter and computes its cells' digests (`marks`), as input for the merge.
+ * Parses a chapter and computes its cells' digests, as input for the merge.
  * @throws Error if the text is not a notebook
  */
 export function parseMergeSide({ text, version }: ChapterText, digest: (text: string) => string): MergeSide {
   const notebookJson = parseNotebook(text);
   return {
     notebook: readNotebook(notebookJson),
-    marks: { file: version, cells: computeCellDigests(notebookJson, digest) },
+    digests: { file: version, cells: computeCellDigests(notebookJson, digest) },
   };
 }
 
@@ -66,9 +66,9 @@ export async function updateChapterCopy(name: string, storage: ChapterCopyStorag
   const merged = mergeChapterUpdate(base, mine, theirs);
   let text = chapter.text;
   if (merged !== null) {
-    const isEdited = changedCellsSince(base, mine.marks).edited.length > 0;
+    const isEdited = changedCellsSince(base, mine.digests).edited.length > 0;
     const notice = formatUpdateNotice(merged.conflicts, isEdited ? await storage.backUp(name) : null);
     text = serialiseNotebook(withNotebookNotice(merged.notebook, notice));
   }
-  await storage.write(name, text, { ...theirs.marks, earlier: [...new Set([...previousVersions, base.file])] });
+  await storage.write(name, text, { ...theirs.digests, earlier: [...new Set([...previousVersions, base.file])] });
 }

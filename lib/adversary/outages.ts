@@ -77,14 +77,14 @@ export function chainOutages(attacks: Attacks): void {
 }
 
 /**
- * Restarts each node repeatedly, so that it loses its unsaved state. `maxGap` is the longest time between two crashes,
- * as a fraction of the period in which faults are injected.
+ * Restarts each node repeatedly, so that it loses its unsaved state. The gap between two crashes is a fraction of the
+ * period in which faults are injected.
  */
-export function churn(attacks: Attacks, nodes: readonly NodeId[], maxGap: number): void {
+export function churn(attacks: Attacks, nodes: readonly NodeId[], maxGapFraction: number): void {
   const { run, limits, random } = attacks;
   if (!limits.restarts) return;
   const scheduleCrash = (node: NodeId): void =>
-    run.at(run.nowMs + random.between(0.1, 1) * maxGap * limits.spanMs, () => {
+    run.at(run.nowMs + random.between(0.1, 1) * maxGapFraction * limits.spanMs, () => {
       attacks.crash(node, attacks.moment());
       if (!attacks.isCalm) scheduleCrash(node);
     });

@@ -76,12 +76,12 @@ export function castOf(systems: StoreSystems, conditions: Conditions, trial: Tri
 
 /** Simulates one run with this fault script, and checks the run. */
 export function play(cast: Cast, script: Trial["script"]): Played {
-  const { run, finding, hasReached } = judge.play({
+  const { run, finding, reachedSituation } = judge.play({
     ...cast,
     trial: labTrial({ ...cast.storeTrial, script }, cast.conditions),
   });
   const kind = finding?.stall ? "stall" : finding?.shownBy || finding?.kind === "error" ? "safety" : "rule";
-  return { run, hasReached, finding: finding && { ...finding, ...finding.stall, kind } };
+  return { run, hasReached: reachedSituation, finding: finding && { ...finding, ...finding.stall, kind } };
 }
 
 /** Runs the scenario that the seed encodes: the seed's last two digits are the trial's index within its stage. */
@@ -98,7 +98,7 @@ const playedOf = (cast: Cast, run: Run, finding?: judge.Finding): judge.JudgedRu
   run,
   finding,
   scores: [],
-  hasReached: true,
+  reachedSituation: true,
 });
 
 /** Shrinks a failing run to a shorter schedule of `size` steps; undefined if no schedule was found. */

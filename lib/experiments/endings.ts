@@ -121,18 +121,17 @@ export function endings<System extends Nodes, Value extends Data>(
   return createEndings(values, runs, formatBounds(bounds, network, firings), allRemarks, allBounds!);
 }
 
-/** Builds the result. `runs` has a run for each final value, by its canonical text; `remarks` are warnings to print. */
 function createEndings<Value extends Data>(
   values: readonly Value[],
-  runs: ReadonlyMap<string, Traced>,
+  runsByCanonicalValue: ReadonlyMap<string, Traced>,
   boundsText: string,
   remarks: readonly string[],
   bounds: string,
 ): Endings<Value> {
   const runTo = (value: Value): Traced => {
-    const run = runs.get(canonical(value));
+    const run = runsByCanonicalValue.get(canonical(value));
     if (run) return run;
-    throw new RangeError(`value is ${canonical(value)}; the runs end with ${list([...runs.keys()])}`);
+    throw new RangeError(`value is ${canonical(value)}; the runs end with ${list([...runsByCanonicalValue.keys()])}`);
   };
   const text = [`${boundsText} → ${formatValues(values)}`, ...remarks.map(remarkLine)].join("\n");
   return withFields(
@@ -180,8 +179,8 @@ function compareValues(left: Data, right: Data): number {
   return canonical(left) < canonical(right) ? -1 : 1;
 }
 
-/** Describes the limits of the search: `at most 1 crash, ordered links`. `firings` is the limit on timeouts. */
-function formatBounds(faults: FaultBounds, network: string, firings: number): string {
+/** Describes the limits of the search: `at most 1 crash, ordered links`. */
+function formatBounds(faults: FaultBounds, network: string, maxTimeouts: number): string {
   const { crashes = 0, lostSaves = 0, drops = 0, duplicates = 0 } = faults;
   const boundTexts = (bound: Bound, noun: string): readonly string[] =>
     (typeof bound === "number" ? [["", bound] as const] : Object.entries(bound))
@@ -192,7 +191,7 @@ function formatBounds(faults: FaultBounds, network: string, firings: number): st
     ...boundTexts(lostSaves, "lost disk"),
     ...boundTexts(drops, "lost message"),
     ...boundTexts(duplicates, "duplicate"),
-    ...(firings === Infinity ? [] : [count(firings, "timeout")]),
+    ...(maxTimeouts === Infinity ? [] : [count(maxTimeouts, "timeout")]),
   ];
   return `${parts.length === 0 ? "no faults" : `at most ${list(parts)}`}, ${network} links`;
 }

@@ -16,11 +16,11 @@ export type Circumstances = Partial<
 >;
 
 /**
- * Returns `{ unjudged: true }` if a retry could finish the checks. `unfinished` has a message for each exceeded limit.
- * Memory limits do not count, because the answer would exceed them again.
+ * Returns `{ unjudged: true }` if a retry could finish the checks. Memory limits do not count, because the answer would
+ * exceed them again.
  */
-export const unjudgedBy = (unfinished: readonly string[]): Pick<ExerciseResult, "unjudged"> =>
-  unfinished.some((message) => !/(?:MB of memory|memory than there is)$/.test(message)) ? { unjudged: true } : {};
+export const unjudgedBy = (exceededLimits: readonly string[]): Pick<ExerciseResult, "unjudged"> =>
+  exceededLimits.some((message) => !/(?:MB of memory|memory than there is)$/.test(message)) ? { unjudged: true } : {};
 
 /** Builds an exercise's result from the check results that were reported, which may be incomplete. */
 export function exerciseResult(

@@ -21,8 +21,8 @@ export type Members = { readonly members: readonly NodeId[] };
 /** One option's schema: parses the caller's `Input` into a `Value`. `isNeeded` says whether the option is required. */
 export class Option<Input, Value = Input, IsRequired extends boolean = true> {
   constructor(
-    /** Validates the input and returns the parsed value. `name` is the option's name for errors. */
-    readonly read: (input: Input, name: string, earlier: EarlierOptions) => Value,
+    /** Validates the input and returns the parsed value. */
+    readonly read: (input: Input, optionName: string, earlier: EarlierOptions) => Value,
     readonly isNeeded = true as IsRequired,
   ) {}
 

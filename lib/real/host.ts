@@ -269,9 +269,9 @@ export class RealHost {
   }
 }
 
-/** The name of the trace file for one start (`life`) of a process. */
-export function traceFileName(process: string, life: number): string {
-  return `${process}.${life}.trace`;
+/** The name of the trace file for one start of a process. */
+export function traceFileName(process: string, startNumber: number): string {
+  return `${process}.${startNumber}.trace`;
 }
 
 /** How many random numbers are fetched from the operating system at once. */

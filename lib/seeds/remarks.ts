@@ -15,8 +15,7 @@ const sameSeedRemark =
 export class SeedsRemarks {
   /** The warnings merged from the runs so far; undefined before the first run. */
   private remarks: readonly string[] | undefined;
-  /** The previous run, and the seed that `checkSeeds` requested for it (`asked`). */
-  private last: { readonly asked: number; readonly run: Run } | undefined;
+  private previous: { readonly requestedSeed: number; readonly run: Run } | undefined;
 
   /** @param check whether the `check` option is absent, returned nothing (`silent`), or returned a verdict */
   add(requestedSeed: number, run: Run, check: "none" | "silent" | "answered"): void {
@@ -28,8 +27,9 @@ export class SeedsRemarks {
     else if (check === "none" && !run.failure && properties.every(({ kind }) => kind !== "always"))
       remarks.push(noInvariantRemark);
     if (check === "silent") remarks.push(silentCheckRemark);
-    if (this.last && this.last.asked !== requestedSeed && isSameRun(this.last.run, run)) remarks.push(sameSeedRemark);
-    this.last = { asked: requestedSeed, run };
+    if (this.previous && this.previous.requestedSeed !== requestedSeed && isSameRun(this.previous.run, run))
+      remarks.push(sameSeedRemark);
+    this.previous = { requestedSeed, run };
     // Merges the lists. A warning that something never happened stays only if both have it.
     this.remarks = remarksOfBoth(this.remarks ?? remarks, remarks);
   }

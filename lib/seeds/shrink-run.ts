@@ -105,7 +105,7 @@ export function shrinkRun(original: SimulateOptions | Traced, options: ShrinkOpt
     ? shrinkStall(run, setting, budget, !mayOmit)
     : storedSchedule?.calm && stallAfter(setting, transcript.start, transcript.lines, storedSchedule.calm, budget);
   return (
-    stalledRun && stallFailure(stalledRun, setting, { suspects, work: budget, from: run && eventCount(run.trace) })
+    stalledRun && stallFailure(stalledRun, setting, { suspects, budget, originalSize: run && eventCount(run.trace) })
   );
 }
 
@@ -176,17 +176,16 @@ function truncateSchedule({ calm: _calm, ...storedSchedule }: KeptSchedule, leng
 const originOf = ({ seed }: Participants): string => `seed ${seed}, shrunk`;
 
 /**
- * Builds the report on a run that makes no progress. Its `lines` are the moves before its final fault-free period
- * (`calm`). `work` is the shrinking budget, and `from` the run's size before shrinking.
+ * Builds the report on a run that makes no progress. Its `lines` are the moves before its final fault-free period.
  */
 function stallFailure(
   stalledRun: Stall,
   setting: StallSetting,
   {
     suspects,
-    work: budget,
-    from: originalSize,
-  }: { suspects: readonly Property[]; work: ShrinkBudget; from: number | undefined },
+    budget,
+    originalSize,
+  }: { suspects: readonly Property[]; budget: ShrinkBudget; originalSize: number | undefined },
 ): ShrunkFailure {
   const { start, lines, calm } = stalledRun;
   const participants = untimed(setting.participants);

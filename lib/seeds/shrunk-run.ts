@@ -33,8 +33,8 @@ export class ScheduledRun implements Traced {
   readonly #participants: Participants;
   readonly #steps: readonly StepDescription[];
 
-  /** `origin` is the trace's caption. `detail` says if steps list changes of whole states, or of displayed fields. */
-  constructor(participants: Participants, schedule: Schedule, origin: string, detail: Detail = "views") {
+  /** `detail` says if steps list changes of whole states, or of displayed fields. */
+  constructor(participants: Participants, schedule: Schedule, caption: string, detail: Detail = "views") {
     this.#participants = participants;
     const describedReplay = new DescribedReplay(participants, schedule, detail);
     const { replay } = describedReplay;
@@ -48,7 +48,7 @@ export class ScheduledRun implements Traced {
       return step;
     });
     this.#steps = steps;
-    this.trace = traceOf(replay, schedule.moves, origin);
+    this.trace = traceOf(replay, schedule.moves, caption);
     this.protocols = participants.protocols;
     this.schedule = schedule;
     if (replay.wrong) this.property = replay.wrong.name;

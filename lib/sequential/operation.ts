@@ -30,8 +30,8 @@ export type Steps<Result = void> = Generator<StepCommand, Result, unknown>;
 export const isSteps = (value: unknown): value is Steps<unknown> =>
   typeof (value as Partial<Steps> | null | undefined)?.next === "function";
 
-/** While user code runs: the receiver of its warnings (`host`), and the operations that the code has created. */
-let currentContext: { readonly host: Host; readonly created: Operation[] } | undefined;
+/** Set while user code runs. The host receives its warnings. */
+let currentContext: { readonly host: Host; readonly createdOperations: Operation[] } | undefined;
 
 /** The call stack that `stackOf` is collecting. */
 let collectedFrames: Steps<unknown>[] | undefined;
@@ -105,7 +105,7 @@ export function withArgumentCheck<Result>(create: () => Steps<Result>): Steps<Re
 /** Wraps a generator as a tracked operation. `name` appears in warnings and errors. */
 export function operation<Result>(name: string, body: Steps<Result>): Steps<Result> {
   const newOperation = new Operation(name, body);
-  currentContext?.created.push(newOperation);
+  currentContext?.createdOperations.push(newOperation);
   return newOperation as unknown as Steps<Result>;
 }
 
@@ -115,7 +115,7 @@ export function operation<Result>(name: string, body: Steps<Result>): Steps<Resu
  */
 export function watchingOperations<Result>(host: Host, run: () => Result): Result {
   const outerContext = currentContext;
-  const { created } = (currentContext = { host, created: [] as Operation[] });
+  const { createdOperations: created } = (currentContext = { host, createdOperations: [] as Operation[] });
   try {
     const result = run();
     for (const createdOperation of created) {

@@ -38,8 +38,8 @@ interface NodeNames {
   readonly clients: readonly NodeId[];
 }
 
-/** Validates one field of a fault, or throws. `option` is the field's path for the error: `faults[2].node`. */
-type FieldCheck = (option: string, value: unknown, names: NodeNames) => void;
+/** Validates one field of a fault, or throws an error that names its path: `faults[2].node`. */
+type FieldCheck = (fieldPath: string, value: unknown, names: NodeNames) => void;
 
 const checkNodeOrRole: FieldCheck = (option, value, { nodes, clients }) => {
   if (nodes.includes(value as NodeId) || roles.includes(value as string)) return;

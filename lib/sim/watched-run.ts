@@ -30,8 +30,8 @@ export class WatchedRun implements LiveRun, StepWatcher {
   private readonly names: { readonly nodes: readonly NodeId[]; readonly clients: readonly NodeId[] };
   /** Whether the adversary's initial call has returned. Until then, faults may start at time 0. */
   private hasBegun = false;
-  /** Pending alarms, the latest first. `ring` is the callback. */
-  private readonly alarms: { readonly atMs: Millis; readonly ring: () => void }[] = [];
+  /** Pending alarms, the latest first. */
+  private readonly alarms: { readonly atMs: Millis; readonly callback: () => void }[] = [];
   private lastAlarmMs: Millis = 0;
   private readonly stepListeners: Parameters<LiveRun["afterStep"]>[0][] = [];
   private readonly effectListeners: Parameters<LiveRun["beforeEffect"]>[0][] = [];
@@ -120,11 +120,11 @@ export class WatchedRun implements LiveRun, StepWatcher {
     this.cluster.remarks.add(text);
   }
 
-  /** Sets an alarm: calls `ring` at this virtual time. */
-  at(atMs: Millis, ring: () => void): void {
+  /** Sets an alarm: calls back at this virtual time. */
+  at(atMs: Millis, callback: () => void): void {
     checkTime("at(atMs)", atMs);
     if (atMs < this.nowMs) throw new OptionError("at(atMs)", atMs, `run.nowMs, which is ${this.nowMs}, or later`);
-    this.alarms.splice(this.alarms.findLastIndex((other) => other.atMs > atMs) + 1, 0, { atMs, ring });
+    this.alarms.splice(this.alarms.findLastIndex((other) => other.atMs > atMs) + 1, 0, { atMs, callback });
   }
 
   afterStep(listener: Parameters<LiveRun["afterStep"]>[0]): void {
@@ -149,9 +149,9 @@ export class WatchedRun implements LiveRun, StepWatcher {
   ringAlarms(): void {
     const { alarms, queue, untilMs } = this;
     while (alarms.length > 0 && alarms[alarms.length - 1]!.atMs < Math.min(queue.nextTime, untilMs)) {
-      const { atMs, ring } = alarms.pop()!;
+      const { atMs, callback } = alarms.pop()!;
       this.lastAlarmMs = atMs;
-      ring();
+      callback();
     }
   }
 

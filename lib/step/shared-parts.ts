@@ -8,8 +8,8 @@ import { isDeeplyFrozen } from "../model/deeply-frozen";
 export class SharedParts {
   /** Every state that `start` has returned, and the objects in its top-level fields. */
   private readonly seen = new Set<object>();
-  /** The objects that `start` returned twice, each with a description (`what`) and its JSON at that time (`text`). */
-  private readonly shared = new Map<object, { readonly what: string; readonly text: string }>();
+  /** The objects that `start` returned twice, as they were at that time. */
+  private readonly shared = new Map<object, { readonly description: string; readonly json: string }>();
 
   /** Registers a state that `start` has returned, and its top-level fields. */
   add(protocol: string, state: Data): void {
@@ -26,7 +26,7 @@ export class SharedParts {
     if (!this.seen.has(part)) return this.seen.add(part).size > 0;
     if (!this.shared.has(part) && !isDeeplyFrozen(part)) {
       const description = `${protocol}: start returns the same ${field === "" ? "state" : `state.${field}`} each time`;
-      this.shared.set(part, { what: description, text: JSON.stringify(part) });
+      this.shared.set(part, { description, json: JSON.stringify(part) });
     }
     return false;
   }
@@ -34,9 +34,9 @@ export class SharedParts {
   /** A warning for each shared object that has changed. */
   get remarks(): readonly string[] {
     return [...this.shared]
-      .filter(([part, { text: originalJson }]) => hasChanged(part, originalJson))
+      .filter(([part, { json: originalJson }]) => hasChanged(part, originalJson))
       .map(
-        ([, { what: description }]) =>
+        ([, { description }]) =>
           `${description}, so one node's changes reach the others and outlive crashes. Build it anew inside start.`,
       );
   }

@@ -38,12 +38,12 @@ export function choicesOfNode(
   ];
 }
 
-/** The menu for a message in flight. `message` is its id, and `byMs` the delay on offer. */
-export function choicesOfMessage(message: number, byMs = usualMs): readonly Choice[] {
+/** The menu for a message in flight. */
+export function choicesOfMessage(messageId: number, offeredDelayMs = usualMs): readonly Choice[] {
   return [
-    { verb: "is lost", change: { kind: "drop", message } },
-    { verb: `arrives ${byMs} ms later`, change: { kind: "delay", message, byMs } },
-    { verb: "arrives twice", change: { kind: "duplicate", message } },
+    { verb: "is lost", change: { kind: "drop", message: messageId } },
+    { verb: `arrives ${offeredDelayMs} ms later`, change: { kind: "delay", message: messageId, byMs: offeredDelayMs } },
+    { verb: "arrives twice", change: { kind: "duplicate", message: messageId } },
   ];
 }
 

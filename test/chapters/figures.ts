@@ -66,16 +66,18 @@ export function answerFaults({ cells }: Notebook): readonly string[] {
     .flatMap((cell) => {
       const statements = statementsOf(cell.source);
       const answers = exercisesAnsweredBy(cell);
-      for (const [name, { importOf }] of statements.flatMap(({ declares }) => [...declares])) {
+      for (const [name, { importStatement }] of statements.flatMap(({ declares }) => [...declares])) {
         if (answers.length === 0) declaredIn.delete(name);
-        else if (importOf === null || !imported.has(name)) declaredIn.set(name, cell.id);
-        if (answers.length === 0 && importOf !== null) imported.add(name);
+        else if (importStatement === null || !imported.has(name)) declaredIn.set(name, cell.id);
+        if (answers.length === 0 && importStatement !== null) imported.add(name);
       }
       if (answers.length > 0)
         return answers
           .filter((id) => id.startsWith(`${chapter}/`) && !exercises.includes(id))
           .map((id) => `${cell.id} answers ${id}, which no cell checks`);
-      const used = new Set(statements.flatMap(({ now, later }) => [...now.keys(), ...later.keys()]));
+      const used = new Set(
+        statements.flatMap(({ immediateUses, deferredUses }) => [...immediateUses.keys(), ...deferredUses.keys()]),
+      );
       return [...used]
         .filter((name) => declaredIn.has(name))
         .map((name) => `${cell.id} needs ${name} from ${declaredIn.get(name)}`);

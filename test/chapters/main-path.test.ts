@@ -117,7 +117,7 @@ const sideOf = (text: string) =>
 test("a section becomes deeper also in a copy whose reader has edited its first cell", () => {
   const before = good.replace(`aside ${deeper}`, "aside");
   const merged = mergeChapterUpdate(
-    sideOf(before).marks,
+    sideOf(before).digests,
     sideOf(before.replace("## An aside", "## My aside")),
     sideOf(good),
   )!;

@@ -13,25 +13,26 @@ function taintedUses(cells: readonly Cell[]): ReadonlyMap<string, readonly strin
   const tainted = new Set<string>();
   const found = new Map<string, readonly string[]>();
   for (const [index, { id, kind, source }] of cells.entries()) {
-    for (const { now, later, declares, from, to } of kind === "code" ? statementsOf(source) : []) {
+    for (const { immediateUses, deferredUses, declares, from, to } of kind === "code" ? statementsOf(source) : []) {
       const isTainted = (name: string): boolean =>
         tainted.has(name) || (index === 0 && /^(?:slider|choice)$/.test(name));
-      const used = [...now.keys(), ...later.keys()].filter(isTainted);
+      const used = [...immediateUses.keys(), ...deferredUses.keys()].filter(isTainted);
       for (const name of declares.keys()) tainted.delete(name);
       if (used.length === 0) continue;
       const isChanged = (name: string): boolean =>
         new RegExp(String.raw`\b${name}(?:\.\w+|\[.*?\])*(?:\.(?:push|set|add|delete|splice)\(| [-+*]?= )`).test(
           source.slice(from, to),
         );
-      const written = [...now]
-        .filter(([name, use]) => use.assigned || (use.changed > 0 && isChanged(name)))
+      const written = [...immediateUses]
+        .filter(([name, use]) => use.isReassigned || (use.mutationDepth > 0 && isChanged(name)))
         .map(([name]) => name);
       for (const name of [...declares.keys(), ...written]) tainted.add(name);
       if (!found.has(id)) found.set(id, used);
     }
     // Functions come first among a cell's statements, but they can use what the cell declares after them.
-    for (const { later, declares } of kind === "code" ? statementsOf(source) : [])
-      if ([...later.keys()].some((name) => tainted.has(name))) for (const name of declares.keys()) tainted.add(name);
+    for (const { deferredUses, declares } of kind === "code" ? statementsOf(source) : [])
+      if ([...deferredUses.keys()].some((name) => tainted.has(name)))
+        for (const name of declares.keys()) tainted.add(name);
   }
   return found;
 }

@@ -44,7 +44,6 @@ export async function runCluster(
 ): Promise<number> {
   const lines = await readScript(flags, context);
   const script = lines && parseScript(lines);
-  // `context.learner` is the learner's folder.
   const folder = runFolder(isWritable(context.learner) ? context.learner : tmpdir(), protocol.name);
   let session: Session | undefined;
   let interrupted = false;
@@ -114,10 +113,9 @@ async function checkAndReport(
     propertyCheck && withMutedConsole(() => judgeTrace(run, propertyCheck.properties, propertyCheck.nodes));
   if (flags.trace !== undefined) await writeTrace(run, resolve(context.cwd, flags.trace), context);
   if (flags.json) {
-    // `open` counts the operations without a reply.
-    const { verdict, acknowledged, open, lost, holds } = judgement ?? {};
+    const { verdict, acknowledged, unanswered, lostEntries, holds } = judgement ?? {};
     const events = run.trace.events.length;
-    const historyFields = { holds, verdict: verdict?.verdict, acknowledged, open, lost };
+    const historyFields = { holds, verdict: verdict?.verdict, acknowledged, open: unanswered, lost: lostEntries };
     const answerFields = answers.length === 0 ? {} : { answers };
     context.out.line(
       JSON.stringify({ events, failures, ...historyFields, properties: propertyResults, ...answerFields }, null, 2),
@@ -132,7 +130,7 @@ async function checkAndReport(
   }
   if (propertyResults?.violation !== undefined || (isUnresponsive && module !== undefined)) return exitCodes.failed;
   const hasFailed = failures.length > 0 || (judgement !== undefined && judgement.verdict.verdict === "violation");
-  return hasFailed || judgement?.lost.length ? exitCodes.failed : exitCodes.done;
+  return hasFailed || judgement?.lostEntries.length ? exitCodes.failed : exitCodes.done;
 }
 
 async function writeTrace(run: Traced, path: string, context: Context): Promise<void> {

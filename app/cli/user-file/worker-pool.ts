@@ -54,8 +54,8 @@ export class WorkerPool {
     let nextChunk = 0;
     const work = async (thread: SeedsWorker): Promise<void> => {
       while (nextChunk < chunks.length && !this.ended) {
-        const response = await thread.send({ kind: "try", seeds: chunks[nextChunk++]! });
-        if (response?.kind !== "tried") continue;
+        const response = await thread.send({ kind: "check", seeds: chunks[nextChunk++]! });
+        if (response?.kind !== "checked") continue;
         onResults(response);
         // The protocol loops without advancing simulated time. Skip the remaining seeds, each of which would take a
         // million events to fail in the same way.
@@ -67,8 +67,8 @@ export class WorkerPool {
 
   /** Asks a worker to shrink the runs of the given failing seeds, and to format the report. */
   async shrinkAndFormat(results: SeedResults, seedsToShrink: readonly number[]): Promise<FormattedReport> {
-    const response = this.ended ? undefined : await this.threads[0]!.send({ kind: "tell", results, seedsToShrink });
-    return response?.kind === "told" ? response : { text: "", replay: "" };
+    const response = this.ended ? undefined : await this.threads[0]!.send({ kind: "report", results, seedsToShrink });
+    return response?.kind === "reported" ? response : { text: "", replay: "" };
   }
 
   async end(): Promise<void> {

@@ -27,12 +27,10 @@ export interface JudgedAnswer {
 export interface Examination {
   /** The exercise's id. */
   readonly id: string;
-  /** The results of the mutants. */
-  readonly wrong: readonly JudgedAnswer[];
+  readonly mutantResults: readonly JudgedAnswer[];
   /** The results of the solution, its variants and the solutions of stages. */
-  readonly right: readonly JudgedAnswer[];
-  /** The result of the starter code. */
-  readonly stub: JudgedAnswer;
+  readonly solutionResults: readonly JudgedAnswer[];
+  readonly stubResult: JudgedAnswer;
   /** Error messages for the mutants that could not be read. */
   readonly readErrors: readonly string[];
   /** Other problems, such as too few mutants or variants. */
@@ -68,15 +66,15 @@ export async function examine(root: string, id: string, fullFeedback = false): P
   };
 
   const { mutants, errors: readErrors } = readMutants(root, id);
-  const stub = await judgeFile(files.stub, false);
-  const wrong: JudgedAnswer[] = [];
+  const stubResult = await judgeFile(files.stub, false);
+  const mutantResults: JudgedAnswer[] = [];
   for (const mutant of mutants) {
     // `verdictOf` asks only whether the named check passes.
     const options = fullFeedback ? {} : { verdictOf: renamedChecks.get(mutant.caughtBy) ?? mutant.caughtBy };
     const quickResult = await judge(mutant.source, options);
     const needsFullRun = stages !== undefined && !isCaughtBy(mutant.caughtBy, failedCheckNames(quickResult));
     const result = needsFullRun ? await judge(mutant.source, { ...options, isQuick: false }) : quickResult;
-    wrong.push({
+    mutantResults.push({
       label: `${id} ${mutant.name}`,
       mutant,
       result,
@@ -84,23 +82,24 @@ export async function examine(root: string, id: string, fullFeedback = false): P
       ...optionalProblem(mutantProblem(mutant, result, kind === "break" || stages !== undefined)),
     });
   }
-  const right: JudgedAnswer[] = [];
+  const solutionResults: JudgedAnswer[] = [];
   const variants = variantsOf(root, id);
-  for (const path of [files.solution, ...variants]) right.push(await judgeFile(path, true));
+  for (const path of [files.solution, ...variants]) solutionResults.push(await judgeFile(path, true));
   for (let stage = 1; stage < (stages?.length ?? 0); stage++) {
     const path = grading.stageSolution(root, id, stage);
-    if (existsSync(path)) right.push(await judgeFile(path, true, stage));
+    if (existsSync(path)) solutionResults.push(await judgeFile(path, true, stage));
   }
   const otherSeedsProblem = rightAnswerProblem(
     await judge(readFileSync(files.solution, "utf8"), { seedOffset: 123_456 }),
   );
-  if (otherSeedsProblem !== undefined) right[0] = { ...right[0]!, problem: `with other seeds ${otherSeedsProblem}` };
-  const plausibleCount = wrong.filter(({ result }) => result.checks.some(({ passed }) => passed)).length;
+  if (otherSeedsProblem !== undefined)
+    solutionResults[0] = { ...solutionResults[0]!, problem: `with other seeds ${otherSeedsProblem}` };
+  const plausibleCount = mutantResults.filter(({ result }) => result.checks.some(({ passed }) => passed)).length;
   const commentProblems = variants
     .filter((path) => !startsWithComment(readFileSync(path, "utf8")))
     .map((path) => `${relative(root, path)} must begin with a comment that says what is different`);
   const otherProblems = [...tooFewAnswersProblems(id, plausibleCount, variants.length), ...commentProblems];
-  return { id, wrong, right, stub, readErrors, otherProblems };
+  return { id, mutantResults, solutionResults, stubResult, readErrors, otherProblems };
 }
 
 const optionalProblem = (problem: string | undefined): { readonly problem?: string } =>

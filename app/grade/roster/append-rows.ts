@@ -26,14 +26,14 @@ export async function addRows<Column extends string>(
     const cells = rows.map((row) => names.map((name) => row[name]));
     return await writeAtomically(path, spreadsheetFile([names, ...cells], newSeparator));
   }
-  const { cells, header, columnIndexes, rows: existingRows, separator } = readTable(bytes, columns);
+  const { cells, headerIndex, columnIndexes, rows: existingRows, separator } = readTable(bytes, columns);
   // A spreadsheet may have turned 00123 into 123.
   const normaliseKey = (text: string): string => (/^\d+$/.test(text) ? stripLeadingZeros(text) : text);
   const existingKeys = new Set(existingRows.map(({ values }) => normaliseKey(values[keyColumn])));
   const newRows = rows.filter((row) => !existingKeys.has(normaliseKey(row[keyColumn])));
   if (columnIndexes[keyColumn] === -1 || newRows.length === 0) return;
   const newCells = newRows.map((row) =>
-    cells[header]!.map((_, index) => {
+    cells[headerIndex]!.map((_, index) => {
       const name = names.find((column) => columnIndexes[column] === index);
       return name === undefined ? "" : row[name];
     }),

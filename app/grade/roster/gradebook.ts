@@ -34,21 +34,19 @@ export function gradebookOf(
   results: ReadonlyMap<number, SubmissionResult>,
   assignment?: string,
 ): Gradebook | undefined {
-  // `header` is the index of the row with the headings.
-  const { cells, header, firstLine } = table;
-  const head = (cells[header] ?? []).map((cell) => cell.trim());
-  const resultAt = (index: number): SubmissionResult | undefined => results.get(header + 1 + index + firstLine);
-  const file: GradeSheet = { head, rows: cells.slice(header + 1), resultAt };
+  const { cells, headerIndex, firstLine } = table;
+  const headings = (cells[headerIndex] ?? []).map((cell) => cell.trim());
+  const resultAt = (index: number): SubmissionResult | undefined => results.get(headerIndex + 1 + index + firstLine);
+  const file: GradeSheet = { headings, rows: cells.slice(headerIndex + 1), resultAt };
   // Canvas has names in one column or, depending on the account's settings, in two.
-  if (/^(student|lastname,firstname),id(,|$)/i.test(head.join(",")) && head.some(isSection))
+  if (/^(student|lastname,firstname),id(,|$)/i.test(headings.join(",")) && headings.some(isSection))
     return fillCanvasGradebook(file, assignment);
-  const columns = findWorksheetColumns(cells, header);
+  const columns = findWorksheetColumns(cells, headerIndex);
   return columns === undefined ? undefined : fillMoodleWorksheet(file, columns);
 }
 
 interface GradeSheet {
-  /** The column headings. */
-  readonly head: readonly string[];
+  readonly headings: readonly string[];
   /** The rows below the headings. */
   readonly rows: readonly (readonly string[])[];
   /** The result of the learner in `rows[index]`, if any. */
@@ -74,9 +72,9 @@ function scalePoints(points: number, maxScore: number, platformMaximum: number):
 }
 
 /** Fills in a Canvas gradebook. The identity columns stay; other assignments are omitted, so they cannot change. */
-function fillCanvasGradebook({ head, rows, resultAt }: GradeSheet, assignment: string | undefined): Gradebook {
-  const identityColumnCount = head.findIndex(isSection) + 1;
-  const assignmentColumns = head.slice(identityColumnCount).filter((cell) => / \(\d+\)$/.test(cell));
+function fillCanvasGradebook({ headings, rows, resultAt }: GradeSheet, assignment: string | undefined): Gradebook {
+  const identityColumnCount = headings.findIndex(isSection) + 1;
+  const assignmentColumns = headings.slice(identityColumnCount).filter((cell) => / \(\d+\)$/.test(cell));
   const assignmentNameOf = (cell: string): string => normaliseName(cell.replace(/ \(\d+\)$/, ""));
   const requestedColumn =
     assignment === undefined
@@ -85,7 +83,7 @@ function fillCanvasGradebook({ head, rows, resultAt }: GradeSheet, assignment: s
   const column =
     requestedColumn ??
     (assignment === undefined && assignmentColumns.length === 1 ? assignmentColumns[0]! : (assignment ?? "distlab"));
-  const columnIndex = head.indexOf(column);
+  const columnIndex = headings.indexOf(column);
   const isMaximumRow = (row: readonly string[]): boolean => /^\s*points possible/i.test(row[0] ?? "");
   const maximum = maximumOf(rows, resultAt);
   const platformMaximum = columnIndex === -1 ? maximum : parseNumber(rows.find(isMaximumRow)?.[columnIndex]);
@@ -98,7 +96,7 @@ function fillCanvasGradebook({ head, rows, resultAt }: GradeSheet, assignment: s
         ? existingGrade
         : scalePoints(points, result.maxScore, platformMaximum);
     return [
-      ...head.slice(0, identityColumnCount).map((_, cell) => row[cell] ?? ""),
+      ...headings.slice(0, identityColumnCount).map((_, cell) => row[cell] ?? ""),
       isMaximumRow(row) ? (columnIndex === -1 ? String(maximum) : existingGrade) : grade,
     ];
   });
@@ -106,7 +104,7 @@ function fillCanvasGradebook({ head, rows, resultAt }: GradeSheet, assignment: s
   return {
     platform: "Canvas",
     text: csvFile([
-      [...head.slice(0, identityColumnCount), column],
+      [...headings.slice(0, identityColumnCount), column],
       ...filledRows.filter((row) => hasText(row.map(String))),
     ]),
     remark: isNew
@@ -125,7 +123,7 @@ function maximumOf(rows: GradeSheet["rows"], resultAt: GradeSheet["resultAt"]): 
 
 /** Fills in a Moodle worksheet. Moodle requires commas, UTF-8 and its original columns. */
 function fillMoodleWorksheet(
-  { head, rows, resultAt }: GradeSheet,
+  { headings, rows, resultAt }: GradeSheet,
   { grade, maxGrade, comments }: WorksheetColumns,
 ): Gradebook {
   const filledRows = rows.map((row, index) => {
@@ -141,7 +139,7 @@ function fillMoodleWorksheet(
   const platformMaximum = parseNumber(rows.find(hasText)?.[maxGrade]) || maximum;
   return {
     platform: "Moodle",
-    text: csvFile([head, ...filledRows.filter(hasText)]),
+    text: csvFile([headings, ...filledRows.filter(hasText)]),
     remark: `${platformMaximum === maximum ? "" : `${scalingRemark(maximum, platformMaximum, "Moodle")}. `}${moodleUploadAdvice}`,
   };
 }

@@ -71,10 +71,10 @@ export function readRoster(bytes: Buffer): Roster {
   const headerIndex = worksheets.findIndex((worksheetColumns) => worksheetColumns !== undefined);
   const roster =
     headerIndex === -1
-      ? { people: table.header === -1 ? readHeaderlessRoster(table.cells) : table.rows.flatMap(personOf), table }
+      ? { people: table.headerIndex === -1 ? readHeaderlessRoster(table.cells) : table.rows.flatMap(personOf), table }
       : {
           people: peopleInWorksheet(table, headerIndex, worksheets[headerIndex]!),
-          table: { ...table, header: headerIndex },
+          table: { ...table, headerIndex },
         };
   if (roster.people.length === 0) {
     throw new Error(`it contains no learners. ${formatAdvice}`);
@@ -89,11 +89,11 @@ function peopleInWorksheet(
   { identifier, group, grade, submitted }: WorksheetColumns,
 ): readonly Person[] {
   const valuesByLine = new Map(
-    table.header === headerIndex ? table.rows.map(({ line, values }) => [line, values]) : [],
+    table.headerIndex === headerIndex ? table.rows.map(({ line, values }) => [line, values]) : [],
   );
   // The second column normally has the name. With anonymous grading, it has the submission's status instead.
   const isSecondColumnNotName = Object.values(table.columnIndexes).includes(1) && table.columnIndexes.name !== 1;
-  const hasNames = grade - (group === -1 ? 0 : 1) > 2 && (table.header !== headerIndex || !isSecondColumnNotName);
+  const hasNames = grade - (group === -1 ? 0 : 1) > 2 && (table.headerIndex !== headerIndex || !isSecondColumnNotName);
   return table.cells.slice(headerIndex + 1).flatMap((row, index) => {
     const line = headerIndex + 1 + index + table.firstLine;
     const cell = (column: number): string => (row[column] ?? "").trim();

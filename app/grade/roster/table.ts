@@ -20,8 +20,8 @@ export interface Table<Column extends string> {
   readonly separator: string;
   /** All rows of the file, as they are. */
   readonly cells: readonly (readonly string[])[];
-  /** The header's index in `cells`, or -1. */
-  readonly header: number;
+  /** An index into `cells`, or -1. */
+  readonly headerIndex: number;
   /** Each column's index, or -1. */
   readonly columnIndexes: { readonly [column in Column]: number };
   /** The non-empty rows below the header, with their values by column name. */
@@ -45,12 +45,12 @@ export function readTable<Column extends string>(bytes: Buffer, columns: Columns
   const separators = declaredSeparator === undefined ? [",", ";", "\t", "|"] : [declaredSeparator];
   const candidates = separators.map((separator) => ({ separator, ...findHeader(parseRows(body, separator), columns) }));
   const best = candidates.toSorted((a, b) => b.matchCount - a.matchCount || b.maxRowLength - a.maxRowLength)[0]!;
-  const { separator, cells, header, columnIndexes } = best;
+  const { separator, cells, headerIndex, columnIndexes } = best;
   const rows = cells.flatMap((row, index) => {
     const isEmpty = row.every((cell) => cell.trim() === "");
-    return index <= header || isEmpty ? [] : [{ line: index + firstLine, values: valuesOf(row, columnIndexes) }];
+    return index <= headerIndex || isEmpty ? [] : [{ line: index + firstLine, values: valuesOf(row, columnIndexes) }];
   });
-  return { separator, cells, header, columnIndexes, rows, firstLine, isEncodingGuessed: isGuessed };
+  return { separator, cells, headerIndex, columnIndexes, rows, firstLine, isEncodingGuessed: isGuessed };
 }
 
 /** A table that was copied from a chat or a wiki may have a Markdown fence around it. */
@@ -65,7 +65,7 @@ const parseRows = (text: string, separator: string): string[][] =>
 function findHeader<Column extends string>(
   cells: readonly (readonly string[])[],
   columns: Columns<Column>,
-): Pick<Table<Column>, "cells" | "header" | "columnIndexes"> & {
+): Pick<Table<Column>, "cells" | "headerIndex" | "columnIndexes"> & {
   readonly matchCount: number;
   readonly maxRowLength: number;
 } {
@@ -74,12 +74,12 @@ function findHeader<Column extends string>(
     (columnIndexes) => Object.values(columnIndexes).filter((index) => index !== -1).length,
   );
   const maxMatches = Math.max(0, ...matchCounts);
-  const header = maxMatches === 0 ? -1 : matchCounts.indexOf(maxMatches);
+  const headerIndex = maxMatches === 0 ? -1 : matchCounts.indexOf(maxMatches);
   const maxRowLength = Math.max(0, ...cells.map((row) => row.length));
   return {
     cells,
-    header,
-    columnIndexes: indexesByRow[header] ?? findColumns([], columns),
+    headerIndex,
+    columnIndexes: indexesByRow[headerIndex] ?? findColumns([], columns),
     matchCount: maxMatches,
     maxRowLength,
   };

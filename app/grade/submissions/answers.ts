@@ -48,10 +48,10 @@ export async function submissionOf(
   const unchanged: string[] = [];
   const unusedFiles = new Set([...files.others, ...unmatchedPrograms.map(({ name }) => name)]);
   const idsMatchedByName = new Set(
-    allCandidates.flatMap(({ id, fits: matchingIds }) => (matchingIds === undefined ? [id] : [])),
+    allCandidates.flatMap(({ id, matchingIds }) => (matchingIds === undefined ? [id] : [])),
   );
   /** A file matched only by its functions counts if they fit just one exercise that has no named answer. */
-  const isUnambiguous = ({ id, fits: matchingIds }: Candidate): boolean =>
+  const isUnambiguous = ({ id, matchingIds }: Candidate): boolean =>
     matchingIds === undefined ||
     matchingIds.every((otherId) => otherId === id || idsMatchedByName.has(otherId) || !exercises.includes(otherId));
   for (const id of exercises) {
@@ -59,7 +59,7 @@ export async function submissionOf(
     // Do not guess among several files that match only by their functions.
     if (
       candidates.length === 0 ||
-      (candidates.length > 1 && candidates.every(({ fits: matchingIds }) => matchingIds !== undefined))
+      (candidates.length > 1 && candidates.every(({ matchingIds }) => matchingIds !== undefined))
     )
       continue;
     const { answer, remark, isStub } = await chooseAnswer(candidates, root, programCache);
@@ -68,7 +68,7 @@ export async function submissionOf(
     if (isStub) unchanged.push(id);
     if (remark !== undefined) remarks.push(remark);
     const reason =
-      answer.fits === undefined
+      answer.matchingIds === undefined
         ? `although it is not called ${fileNameOf(id)}`
         : `because it declares ${exportsOf.get(id)!.join(", ")}`;
     if (!answer.isCertain) remarks.push(`For ${id}, ${answer.name} counts, ${reason}`);

@@ -11,7 +11,7 @@ export interface Candidate extends AnswerFile {
   /** Whether the file name identifies the exercise unambiguously. */
   readonly isCertain: boolean;
   /** For a file matched only by its functions: all exercises that require those functions. */
-  readonly fits?: readonly string[];
+  readonly matchingIds?: readonly string[];
 }
 
 export interface Choice {

@@ -26,7 +26,7 @@ import { withTimestamps } from "./timestamps";
 /** One learner's files, classified. `handedIn` and `downloaded` are the times of submission and download. */
 export interface GatheredFiles extends Pick<Learner, "handedIn" | "downloaded" | "isLate" | "group"> {
   readonly learner: string;
-  /** Candidate answers. `isCertain` says whether a candidate's exercise is unambiguous. */
+  /** Candidate answers. */
   readonly possible: readonly Candidate[];
   /** Programs whose names match no exercise. Their ids are empty. */
   readonly unnamed: readonly Candidate[];
@@ -74,7 +74,7 @@ export async function gatherFiles(learner: Learner, context: GatherContext): Pro
     archives: 0,
     newest: 0,
   };
-  if (listing.courses.length > 0)
+  if (listing.courseCopies.length > 0)
     accumulator.remarks.push(
       "Of this copy of the course, only exercises/, notebooks/ and .distlab/notebooks/ were read",
     );
@@ -91,13 +91,14 @@ export async function gatherFiles(learner: Learner, context: GatherContext): Pro
       ...metadata,
     };
   }
-  // `listing.courses` has the folders that are copies of the course. Their own files are dropped, including candidates
-  // that match only by the functions that they declare (those with `fits`).
+  // The course's own files are dropped, including candidates that match only by the functions that they declare.
   const isCourseFile = (path: string): boolean =>
-    isChapterCopy(path) || listing.courses.some((folder) => belongsToCourseCopy(path, folder));
+    isChapterCopy(path) || listing.courseCopies.some((folder) => belongsToCourseCopy(path, folder));
   return {
     learner: name,
-    possible: accumulator.possible.filter(({ fits, name: path }) => fits === undefined || !isCourseFile(path)),
+    possible: accumulator.possible.filter(
+      ({ matchingIds, name: path }) => matchingIds === undefined || !isCourseFile(path),
+    ),
     unnamed: accumulator.unnamed.filter((file) => !isCourseFile(file.name)),
     others: accumulator.others.filter((path) => !isCourseFile(path)),
     problems: accumulator.problems,
@@ -116,19 +117,19 @@ function belongsToCourseCopy(path: string, course: string): boolean {
 }
 
 /**
- * Reads the files, and records unreadable entries (`leftOut`) as problems.
+ * Reads the files, and records unreadable entries as problems.
  * @param depth the number of archives that enclose the files
  */
 async function addFiles(
   accumulator: Accumulator,
-  { files, leftOut }: { readonly files: readonly SubmittedFile[]; readonly leftOut: readonly SkippedEntry[] },
+  { files, unreadable }: { readonly files: readonly SubmittedFile[]; readonly unreadable: readonly SkippedEntry[] },
   context: GatherContext,
   depth: number,
 ): Promise<void> {
   if (files.length > limits.entries) {
     throw new Unreadable(`has more than ${limits.entries} entries; hand in only what you have written`);
   }
-  accumulator.problems.push(...leftOut.map(describeSkipped));
+  accumulator.problems.push(...unreadable.map(describeSkipped));
   for (const file of files) {
     try {
       await addFile(accumulator, file, context, depth);
@@ -153,14 +154,14 @@ async function addArchive(
     throw new Unreadable(`is one archive more than the ${limits.archives} allowed`);
   const { bytes, modified } = await open(limits.archiveBytes);
   if (depth === 0) accumulator.newest = Math.max(accumulator.newest, modified);
-  const { files, leftOut } = await listRecursively(withoutJunk(await archiveSource(bytes), context.junkCounts));
+  const { files, unreadable } = await listRecursively(withoutJunk(await archiveSource(bytes), context.junkCounts));
   const withArchivePath = <Listed extends { readonly path: string }>(entry: Listed): Listed => ({
     ...entry,
     path: joinPath(path, entry.path),
   });
   await addFiles(
     accumulator,
-    { files: files.map(withArchivePath), leftOut: leftOut.map(withArchivePath) },
+    { files: files.map(withArchivePath), unreadable: unreadable.map(withArchivePath) },
     context,
     depth + 1,
   );
@@ -224,7 +225,7 @@ function notebookAnswersOf(
   source: Buffer,
   context: GatherContext,
   assignedId: string | undefined,
-): readonly (AnswerFile & Pick<Candidate, "fits"> & { readonly isCertain?: boolean })[] {
+): readonly (AnswerFile & Pick<Candidate, "matchingIds"> & { readonly isCertain?: boolean })[] {
   const { ids, requiredExports } = context;
   const notebook = parseSubmittedNotebook(source.toString("utf8"));
   const cells = notebook.cells.filter((cell) => cell.cell_type === "code");

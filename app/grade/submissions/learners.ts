@@ -7,7 +7,7 @@ import { gradescopeLearners, gradescopeMetadata, isPlatformDownload, parsePlatfo
 /** One learner's submitted files, listed but not yet read. */
 export interface Learner {
   readonly name: string;
-  /** The files, the unreadable entries (`leftOut`), and the folders that are copies of the course (`courses`). */
+  /** The files, the unreadable entries, and the folders that are copies of the course. */
   readonly listing: Listing;
   readonly remarks: readonly string[];
   /**
@@ -139,8 +139,8 @@ export async function learnersOfFiles(items: readonly FolderEntry[]): Promise<re
 async function childOf({ name, kind, open }: FolderEntry, source: FolderSource): Promise<Child> {
   if (kind === "folder") return { name, isFolder: true, listing: await listRecursively(source, name) };
   const files = kind === "file" ? [{ path: name, open }] : [];
-  const leftOut = kind === "file" ? [] : [{ path: name, why: skipReasons[kind] }];
-  return { name, isFolder: false, listing: { files, leftOut, courses: [] } };
+  const unreadable = kind === "file" ? [] : [{ path: name, why: skipReasons[kind] }];
+  return { name, isFolder: false, listing: { files, unreadable, courseCopies: [] } };
 }
 
 /** Combines the entries' listings into the listing of their parent folder. */
@@ -150,10 +150,10 @@ function combineListings(children: readonly Child[]): Listing {
     files: children.flatMap((child) =>
       child.listing.files.map(({ path, open }) => ({ path: pathInParent(child, path), open })),
     ),
-    leftOut: children.flatMap((child) =>
-      child.listing.leftOut.map(({ path, why }) => ({ path: pathInParent(child, path), why })),
+    unreadable: children.flatMap((child) =>
+      child.listing.unreadable.map(({ path, why }) => ({ path: pathInParent(child, path), why })),
     ),
-    courses: children.flatMap((child) => child.listing.courses.map((path) => pathInParent(child, path))),
+    courseCopies: children.flatMap((child) => child.listing.courseCopies.map((path) => pathInParent(child, path))),
   };
 }
 
@@ -238,8 +238,8 @@ function mergeByName(learners: readonly Learner[]): readonly Learner[] {
       ...details,
       listing: {
         files: [...listing.files, ...learner.listing.files],
-        leftOut: [...listing.leftOut, ...learner.listing.leftOut],
-        courses: [...listing.courses, ...learner.listing.courses],
+        unreadable: [...listing.unreadable, ...learner.listing.unreadable],
+        courseCopies: [...listing.courseCopies, ...learner.listing.courseCopies],
       },
       remarks: [...new Set([...remarks, ...learner.remarks])],
     });
@@ -247,7 +247,7 @@ function mergeByName(learners: readonly Learner[]): readonly Learner[] {
   return [...byName.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-const emptyListing: Listing = { files: [], leftOut: [], courses: [] };
+const emptyListing: Listing = { files: [], unreadable: [], courseCopies: [] };
 
 /** Groups the entries that a platform has named by learner, and returns the others separately. */
 async function groupPlatformEntries(

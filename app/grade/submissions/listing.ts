@@ -49,10 +49,9 @@ export interface SubmittedFile {
 /** A recursive listing of a folder. */
 export interface Listing {
   readonly files: readonly SubmittedFile[];
-  /** Entries that cannot be read. */
-  readonly leftOut: readonly SkippedEntry[];
+  readonly unreadable: readonly SkippedEntry[];
   /** Folders that are copies of the whole course. Only the learner's parts of them are listed. */
-  readonly courses: readonly string[];
+  readonly courseCopies: readonly string[];
 }
 
 export interface SkippedEntry {
@@ -97,28 +96,28 @@ export function isCourseCopy(items: readonly FolderEntry[]): boolean {
   return hasExercises === true && others.includes(true);
 }
 
-/** Lists a folder recursively. Never rejects: unreadable entries are listed in `leftOut`. */
+/** Lists a folder recursively. Never rejects: it lists unreadable entries separately. */
 export async function listRecursively(source: FolderSource, root = ""): Promise<Listing> {
   const files: SubmittedFile[] = [];
-  const leftOut: SkippedEntry[] = [];
-  const courses: string[] = [];
+  const unreadable: SkippedEntry[] = [];
+  const courseCopies: string[] = [];
   const walk = async (folder: string): Promise<void> => {
     const items = await source(joinPath(root, folder)).catch((error: unknown) => {
-      leftOut.push({ path: folder, why: describeReadError(error) });
+      unreadable.push({ path: folder, why: describeReadError(error) });
       return [];
     });
     const isCopy = isCourseCopy(items);
-    if (isCopy) courses.push(folder);
+    if (isCopy) courseCopies.push(folder);
     for (const { name, kind, open } of items) {
       const path = joinPath(folder, name);
       if (kind === "file") files.push({ path, open });
-      else if (kind !== "folder") leftOut.push({ path, why: skipReasons[kind] });
+      else if (kind !== "folder") unreadable.push({ path, why: skipReasons[kind] });
       // Stop descending past the limit: the submission will be rejected anyway.
       else if ((!isCopy || learnersFolders.includes(name)) && files.length <= limits.entries) await walk(path);
     }
   };
   await walk("");
-  return { files, leftOut, courses };
+  return { files, unreadable, courseCopies };
 }
 
 export const joinPath = (folder: string, name: string): string =>

@@ -19,7 +19,7 @@ export interface ExportMatch {
   /** The exercise's id. */
   readonly id: string;
   /** All exercises that ask for the same functions, this one among them. */
-  readonly fits: readonly string[];
+  readonly matchingIds: readonly string[];
 }
 
 /** The exercises for which the source text declares every required function. */
@@ -30,6 +30,6 @@ export function matchByExports(text: string, requiredExports: ExportsByExercise)
   const key = (names: readonly string[]): string => names.toSorted().join();
   return matches.map(([id, names]) => ({
     id,
-    fits: matches.filter(([, others]) => key(others) === key(names)).map(([other]) => other),
+    matchingIds: matches.filter(([, others]) => key(others) === key(names)).map(([other]) => other),
   }));
 }

@@ -97,14 +97,13 @@ async function oneLearnerAt(paths: readonly string[], { junkCounts }: GatherCont
     paths.map(async (path) => {
       if ((await lstat(path)).isDirectory()) return await listRecursively(withoutJunk(folderSource(path), junkCounts));
       const { open } = await fileItem(path, basename(path));
-      return { files: [{ path: basename(path), open }], leftOut: [], courses: [] };
+      return { files: [{ path: basename(path), open }], unreadable: [], courseCopies: [] };
     }),
   );
-  // `leftOut` lists unreadable entries, and `courses` the folders that are copies of the whole course.
   const listing = {
     files: listings.flatMap(({ files }) => files),
-    leftOut: listings.flatMap(({ leftOut }) => leftOut),
-    courses: listings.flatMap(({ courses }) => courses),
+    unreadable: listings.flatMap(({ unreadable }) => unreadable),
+    courseCopies: listings.flatMap(({ courseCopies }) => courseCopies),
   };
   return { learners: [{ name, listing, remarks: [] }], remarks: [] };
 }
@@ -137,7 +136,7 @@ async function expandSoleArchive(learner: Learner, context: GatherContext, guess
   const { name, listing, remarks, handedIn, ...otherMetadata } = learner;
   const [onlyFile] = listing.files;
   const isArchive = onlyFile !== undefined && fileKind(onlyFile.path) === "archive";
-  if (!isArchive || listing.files.length + listing.leftOut.length > 1) return { learners: [learner], remarks: [] };
+  if (!isArchive || listing.files.length + listing.unreadable.length > 1) return { learners: [learner], remarks: [] };
   try {
     const { bytes, modified } = await onlyFile.open(limits.archiveBytes);
     const source = withoutJunk(await archiveSource(bytes), context.junkCounts);
@@ -162,7 +161,7 @@ async function expandSoleArchive(learner: Learner, context: GatherContext, guess
 
 const unreadableSubmission = (name: string, path: string, error: unknown): Learner => ({
   name,
-  listing: { files: [], leftOut: [{ path, why: describeReadError(error) }], courses: [] },
+  listing: { files: [], unreadable: [{ path, why: describeReadError(error) }], courseCopies: [] },
   remarks: [],
 });
 
@@ -194,9 +193,7 @@ async function inferExercises(
  */
 function matchedExerciseIds(learnerFiles: readonly GatheredFiles[]): readonly string[] {
   const candidates = learnerFiles.flatMap((entry) => entry.possible);
-  // `isCertain` means that the file's name identifies the exercise. `fits` lists the exercises that its functions
-  // match.
-  const isUnambiguous = ({ isCertain, fits = [] }: Candidate): boolean => isCertain || fits.length === 1;
+  const isUnambiguous = ({ isCertain, matchingIds = [] }: Candidate): boolean => isCertain || matchingIds.length === 1;
   const certainCandidates = candidates.filter(isUnambiguous);
   return [...new Set((certainCandidates.length > 0 ? certainCandidates : candidates).map(({ id }) => id))].toSorted();
 }
@@ -226,7 +223,7 @@ function generalRemarks(
   }
   const ungradedIds = new Set(
     learnerFiles.flatMap(({ possible: candidates }) =>
-      candidates.flatMap(({ id, fits }) => (fits !== undefined || exercises.includes(id) ? [] : [id])),
+      candidates.flatMap(({ id, matchingIds }) => (matchingIds !== undefined || exercises.includes(id) ? [] : [id])),
     ),
   );
   if (ungradedIds.size > 0)

@@ -40,7 +40,7 @@ export function dependents(cells: readonly CellCode[], id: string, names?: reado
     if (cell.id !== id && fingerprint !== baseline.get(cell.id)!.fingerprint) dependentIds.push(cell.id);
     if (cell.id !== id) continue;
     for (const [name, value] of values) {
-      if (value.cell !== id || value.importOf !== null || names?.includes(name) === false) continue;
+      if (value.cell !== id || value.importStatement !== null || names?.includes(name) === false) continue;
       // Pretend that the value has changed, to see which later fingerprints change with it.
       values.set(name, { ...value, fingerprint: `another ${value.fingerprint}` });
     }
@@ -76,10 +76,10 @@ export function planOf(allCells: readonly CellCode[], values: KernelValues, targ
     const missing = firstMissingInputs(cells, kernelValues, expected, { plannedIds, imports });
     const staleNames = missing.length > 0 ? [] : findStaleNames(cells, kernelValues, declaredValues, plannedIds);
     if (missing.length + staleNames.length === 0) break;
-    // An imported name needs only its import statement (`importOf`), and not the whole cell.
-    for (const { cell, importOf } of missing) {
-      if (importOf === null || imports.has(importOf)) plannedIds.add(cell);
-      else imports.add(importOf);
+    // An imported name needs only its import statement, and not the whole cell.
+    for (const { cell, importStatement } of missing) {
+      if (importStatement === null || imports.has(importStatement)) plannedIds.add(cell);
+      else imports.add(importStatement);
     }
     for (const name of staleNames) {
       namesToForget.add(name);
@@ -108,25 +108,25 @@ function findStaleNames(
     for (const name of [...inputs.keys(), ...names.keys()]) usedNames.add(name);
   }
   const isStale = (name: string): boolean => kernelValues.has(name) && !declaredValues.has(name);
-  // `later` holds the names that a function uses when it is called.
   return [...usedNames].filter(
     (name) =>
-      kernelValues.has(name) && (isStale(name) || [...(kernelValues.get(name)?.later.keys() ?? [])].some(isStale)),
+      kernelValues.has(name) &&
+      (isStale(name) || [...(kernelValues.get(name)?.deferredUses.keys() ?? [])].some(isStale)),
   );
 }
 
-/** The missing or outdated inputs of the first planned cell that has any. `expected` is from a run from the top. */
+/** The missing or outdated inputs of the first planned cell that has any. */
 function firstMissingInputs(
   cells: readonly CellCode[],
   initialValues: KernelValues,
-  expected: ReadonlyMap<string, Snapshot>,
+  afterRunFromTop: ReadonlyMap<string, Snapshot>,
   { plannedIds, imports }: { readonly plannedIds: ReadonlySet<string>; readonly imports: ReadonlySet<string> },
 ): Input[] {
   const values: MutableKernelValues = new Map(initialValues);
   simulateCell(values, { id: "", source: [...imports].join("\n") });
   for (const cell of cells) {
     if (!plannedIds.has(cell.id)) continue;
-    const { inputs, names } = expected.get(cell.id)!;
+    const { inputs, names } = afterRunFromTop.get(cell.id)!;
     const outdatedInputs = [...inputs].filter(
       ([name, { fingerprint }]) => values.get(name)?.fingerprint !== fingerprint,
     );

@@ -64,21 +64,22 @@ function stripComments(code: string, from: number, to: number, comments: readonl
 }
 
 /**
- * Represents a module cell as one statement. It declares the cell's import path as an immutable value (`isPlain`), and
- * immediately (`now`) uses the relative paths in its code. It has no deferred uses (`later`), aliases (`holds`) or
- * top-level `await` (`waits`), and no functions that forward their arguments (`passesTo`).
+ * Represents a module cell as one statement. It declares the cell's import path as an immutable value, and immediately
+ * uses the relative paths in its code.
  */
 function moduleStatement(name: string, code: string): LocatedStatement {
   const path = `./${name.replace(/^\.\//, "").replace(/\.[jt]s$/, "")}`;
   return {
     code: fingerprintOf(code),
-    declares: new Map([[path, { importOf: null, isPlain: true }]]),
-    now: new Map([...new Set(code.match(/["']\.\/[^"']+["']/g))].map((text) => [text.slice(1, -1), readOnlyUse])),
-    later: new Map(),
+    declares: new Map([[path, { importStatement: null, isImmutable: true }]]),
+    immediateUses: new Map(
+      [...new Set(code.match(/["']\.\/[^"']+["']/g))].map((text) => [text.slice(1, -1), readOnlyUse]),
+    ),
+    deferredUses: new Map(),
     holds: new Map(),
     changesArguments: false,
     passesTo: new Set(),
-    waits: false,
+    hasTopLevelAwait: false,
     from: 0,
     to: code.length,
   };

@@ -27,7 +27,7 @@ const scopeNodePattern =
 const primitiveTypePattern = /^:\s*(?:number|string|boolean|bigint)$/;
 
 export class StatementAnalyser {
-  /** The top-level names that the statement declares. In a declaration, `isPlain` means an immutable value. */
+  /** The top-level names that the statement declares. */
   readonly #declares = new Map<string, Declaration>();
   /** The top-level names that the statement uses as it runs. */
   readonly #immediateUses = new Map<string, Use>();
@@ -60,12 +60,12 @@ export class StatementAnalyser {
     return {
       code,
       declares: this.#declares,
-      now: this.#immediateUses,
-      later: this.#deferredUses,
+      immediateUses: this.#immediateUses,
+      deferredUses: this.#deferredUses,
       holds: this.#aliases,
       changesArguments: this.#changesArguments,
       passesTo: this.#passesTo,
-      waits: this.#hasTopLevelAwait,
+      hasTopLevelAwait: this.#hasTopLevelAwait,
     };
   }
 
@@ -81,13 +81,13 @@ export class StatementAnalyser {
   // Recording uses
 
   /**
-   * Records a use of a name. `use.changed` is 0 for a read, 1 if the object itself may be mutated, and 2 if nested
+   * Records a use of a name. `mutationDepth` is 0 for a read, 1 if the object itself may be mutated, and 2 if nested
    * objects may be too. `givenTo` and `givenToMethodsOf` name the functions and objects that get it as an argument.
    */
   #recordUse(name: ResolvedName, use: Use, seen: ReadonlySet<ResolvedName> = new Set()): void {
     if (typeof name === "string") {
       for (const uses of this.#activeUseMaps) uses.set(name, mergeUses(uses.get(name), use));
-    } else if (!seen.has(name) && (use.changed !== 0 || use.givenTo.size + use.givenToMethodsOf.size > 0)) {
+    } else if (!seen.has(name) && (use.mutationDepth !== 0 || use.givenTo.size + use.givenToMethodsOf.size > 0)) {
       this.#recordLocalUse(name, use, new Set([...seen, name]));
     }
   }
@@ -95,23 +95,24 @@ export class StatementAnalyser {
   /** Applies a use of a local variable to the objects that it aliases. */
   #recordLocalUse(local: LocalVariable, use: Use, seen: ReadonlySet<ResolvedName>): void {
     if (local.isArgument) {
-      if (use.changed !== 0 || use.givenToMethodsOf.size > 0) this.#changesArguments = true;
+      if (use.mutationDepth !== 0 || use.givenToMethodsOf.size > 0) this.#changesArguments = true;
       for (const name of use.givenTo) this.#passesTo.add(name);
     }
-    for (const [name, depth] of local.aliases) if (use.changed !== 1 || depth === 1) this.#recordUse(name, use, seen);
+    for (const [name, depth] of local.aliases)
+      if (use.mutationDepth !== 1 || depth === 1) this.#recordUse(name, use, seen);
   }
 
   /** Records a use for each variable that a value refers to. A shallow mutation skips those that it only contains. */
   #recordAliasUses(aliases: Aliases, use: Partial<Use>): void {
     for (const [name, depth] of aliases) {
-      if (use.changed !== 1 || depth === 1) this.#recordUse(name, { ...readOnlyUse, ...use });
+      if (use.mutationDepth !== 1 || depth === 1) this.#recordUse(name, { ...readOnlyUse, ...use });
     }
   }
 
   /** Records a mutation of the object that the expression evaluates to. */
   #recordMutation(object: SyntaxNode | null): void {
-    const changed: Depth = object?.name === "MemberExpression" ? 2 : 1;
-    this.#recordAliasUses(this.#aliasAnalyser.aliasesOf(object), { changed });
+    const mutationDepth: Depth = object?.name === "MemberExpression" ? 2 : 1;
+    this.#recordAliasUses(this.#aliasAnalyser.aliasesOf(object), { mutationDepth });
   }
 
   /** Records that `name` may refer to these objects. */
@@ -146,8 +147,8 @@ export class StatementAnalyser {
       else if (node.name === "ImportDeclaration") this.#declareImports(node);
       else if (namedDeclarationPattern.test(node.name)) {
         const name = node.getChild("VariableDefinition") ?? node.getChild("TypeDefinition");
-        const isPlain = !/^(?:Function|Class|Namespace)/.test(node.name);
-        if (name !== null) this.#declare(this.#scope, this.#textOf(name), { importOf: null, isPlain });
+        const isImmutable = !/^(?:Function|Class|Namespace)/.test(node.name);
+        if (name !== null) this.#declare(this.#scope, this.#textOf(name), { importStatement: null, isImmutable });
       }
     }
   }
@@ -160,9 +161,10 @@ export class StatementAnalyser {
   #hoistVariables(node: SyntaxNode): void {
     const scope = node.firstChild?.name === "var" ? (this.#scope?.functionScope ?? null) : this.#scope;
     for (const { target, type, value } of bindingsOf(node)) {
-      const isPlain =
+      const isImmutable =
         type === null ? this.#aliasAnalyser.isImmutable(value) : primitiveTypePattern.test(this.#textOf(type));
-      for (const name of boundNamesOf(target)) this.#declare(scope, this.#textOf(name), { importOf: null, isPlain });
+      for (const name of boundNamesOf(target))
+        this.#declare(scope, this.#textOf(name), { importStatement: null, isImmutable });
     }
   }
 
@@ -170,7 +172,10 @@ export class StatementAnalyser {
     const from = this.#textOf(node.getChild("String"));
     const type = node.getChild("type") === null ? "import" : "import type";
     const declare = (name: SyntaxNode, clause: string, keyword = type): void =>
-      this.#declare(null, this.#textOf(name), { importOf: `${keyword} ${clause} from ${from};`, isPlain: false });
+      this.#declare(null, this.#textOf(name), {
+        importStatement: `${keyword} ${clause} from ${from};`,
+        isImmutable: false,
+      });
     const moduleBinding = node.getChild("VariableDefinition");
     if (moduleBinding !== null) {
       declare(moduleBinding, `${node.getChild("Star") === null ? "" : "* as "}${this.#textOf(moduleBinding)}`);
@@ -322,7 +327,7 @@ export class StatementAnalyser {
     const names = target.name === "VariableName" ? [target] : boundNamesOf(target);
     for (const node of names) {
       const name = this.#resolve(node);
-      if (typeof name === "string") this.#recordUse(name, { ...readOnlyUse, assigned: true });
+      if (typeof name === "string") this.#recordUse(name, { ...readOnlyUse, isReassigned: true });
       this.#recordAliases(name, aliases);
     }
   }
@@ -359,7 +364,7 @@ export class StatementAnalyser {
       const name = callee.name === "VariableName" ? this.#resolve(callee) : null;
       if (typeof name === "string") this.#recordAliasUses(argumentAliases, { givenTo: new Set([name]) });
       // A callback parameter, as in `list.filter((one) => wanted(one))`, rarely mutates its arguments.
-      else if (name?.isArgument === false) this.#recordAliasUses(argumentAliases, { changed: 2 });
+      else if (name?.isArgument === false) this.#recordAliasUses(argumentAliases, { mutationDepth: 2 });
       return;
     }
     const owner = callee.firstChild?.name === "VariableName" ? this.#resolve(callee.firstChild) : null;
@@ -374,6 +379,6 @@ export class StatementAnalyser {
     }
     const owners = [...receiver.keys()].filter((name) => typeof name === "string");
     if (owners.length > 0) this.#recordAliasUses(argumentAliases, { givenToMethodsOf: new Set(owners) });
-    else if (receiver.size > 0) this.#recordAliasUses(argumentAliases, { changed: 2 });
+    else if (receiver.size > 0) this.#recordAliasUses(argumentAliases, { mutationDepth: 2 });
   }
 }

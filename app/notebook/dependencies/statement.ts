@@ -5,10 +5,9 @@ export type Depth = 1 | 2;
 
 /** Describes how a statement uses a name that is declared elsewhere. */
 export interface Use {
-  /** Whether the name is reassigned. */
-  readonly assigned: boolean;
+  readonly isReassigned: boolean;
   /** The depth to which the value may be mutated; 0 for a read. */
-  readonly changed: 0 | Depth;
+  readonly mutationDepth: 0 | Depth;
   /** Functions to which the value is passed. Their declarations determine whether they mutate it. */
   readonly givenTo: ReadonlySet<string>;
   /** Objects to whose methods the value is passed. */
@@ -23,9 +22,8 @@ export type TopLevelAliases = ReadonlyMap<string, Depth>;
 
 export interface Declaration {
   /** For an imported name, a statement that imports only this name. Equal statements give the same value. */
-  readonly importOf: string | null;
-  /** Whether the value is immutable, such as a number or a string. */
-  readonly isPlain: boolean;
+  readonly importStatement: string | null;
+  readonly isImmutable: boolean;
 }
 
 export interface Statement {
@@ -33,18 +31,16 @@ export interface Statement {
   readonly code: string;
   /** The top-level names that the statement declares. */
   readonly declares: ReadonlyMap<string, Declaration>;
-  /** The names that the statement uses immediately. */
-  readonly now: Uses;
+  readonly immediateUses: Uses;
   /** The names that functions defined in the statement use when they are called. */
-  readonly later: Uses;
+  readonly deferredUses: Uses;
   /** For each name that the statement declares, assigns or stores into, the objects that it may then refer to. */
   readonly holds: ReadonlyMap<string, TopLevelAliases>;
   /** Whether functions defined in the statement mutate their arguments. */
   readonly changesArguments: boolean;
   /** The functions to which functions defined in the statement forward their arguments. */
   readonly passesTo: ReadonlySet<string>;
-  /** Whether the statement has a top-level `await`. */
-  readonly waits: boolean;
+  readonly hasTopLevelAwait: boolean;
 }
 
 /** A statement with its offsets in the cell's source. */
@@ -53,15 +49,20 @@ export interface LocatedStatement extends Statement {
   readonly to: number;
 }
 
-export const readOnlyUse: Use = { assigned: false, changed: 0, givenTo: new Set(), givenToMethodsOf: new Set() };
+export const readOnlyUse: Use = {
+  isReassigned: false,
+  mutationDepth: 0,
+  givenTo: new Set(),
+  givenToMethodsOf: new Set(),
+};
 
 /** Merges two uses of a name. */
 export function mergeUses(first: Use | undefined, second: Use): Use {
   if (first === undefined || first === readOnlyUse || first === second) return second;
   if (second === readOnlyUse) return first;
   return {
-    assigned: first.assigned || second.assigned,
-    changed: Math.max(first.changed, second.changed) as 0 | Depth,
+    isReassigned: first.isReassigned || second.isReassigned,
+    mutationDepth: Math.max(first.mutationDepth, second.mutationDepth) as 0 | Depth,
     givenTo: new Set([...first.givenTo, ...second.givenTo]),
     givenToMethodsOf: new Set([...first.givenToMethodsOf, ...second.givenToMethodsOf]),
   };

@@ -24,7 +24,7 @@ export interface Input {
   /** The id of the declaring cell. Another cell may have mutated the value since, through an alias. */
   readonly declaredIn?: string;
   /** For an import that gives the same value in every cell, the import statement. Otherwise null. */
-  readonly importOf: string | null;
+  readonly importStatement: string | null;
 }
 
 interface AbstractValue extends Input {
@@ -32,10 +32,9 @@ interface AbstractValue extends Input {
   readonly object: string;
   /** The other objects that the value may alias (depth 1) or contain (depth 2). */
   readonly holds: ReadonlyMap<string, Depth>;
-  /** Whether the value is immutable, such as a number or a string. */
-  readonly isPlain: boolean;
+  readonly isImmutable: boolean;
   /** If the value is or contains a function, the names that the function uses when it is called. */
-  readonly later: Uses;
+  readonly deferredUses: Uses;
   /** Whether such a function may mutate its arguments. */
   readonly changesArguments: boolean;
   /** The functions to which such a function forwards its arguments. */
@@ -81,13 +80,13 @@ export function simulateCell(values: MutableKernelValues, cell: CellCode): Snaps
   const statementFingerprints: string[] = [];
   const names = deferredInputsOf(values, statements);
   for (const statement of needs.length === 0 ? statements : [syntheticStatement(new Map(needs)), ...statements]) {
-    const usedNames = transitiveUses(values, statement.now);
+    const usedNames = transitiveUses(values, statement.immediateUses);
     const inputFingerprints: string[] = [];
     let isControl = false;
     for (const name of usedNames.keys()) {
       const value = values.get(name)!;
       if (!written.has(name)) inputs.set(name, value);
-      isControl ||= controlImportPattern.test(value.importOf ?? "");
+      isControl ||= controlImportPattern.test(value.importStatement ?? "");
       inputFingerprints.push(`${name}=${value.fingerprint}`);
     }
     const fingerprint = fingerprintOf(
@@ -106,7 +105,9 @@ export function simulateCell(values: MutableKernelValues, cell: CellCode): Snaps
 /** The variables of earlier cells that the statements' functions use when they are called. */
 function deferredInputsOf(values: KernelValues, statements: readonly Statement[]): ReadonlyMap<string, Input> {
   const declaredNames = new Set(statements.flatMap(({ declares }) => [...declares.keys()]));
-  const names = statements.flatMap(({ later }) => [...later.keys()]).filter((name) => !declaredNames.has(name));
+  const names = statements
+    .flatMap(({ deferredUses }) => [...deferredUses.keys()])
+    .filter((name) => !declaredNames.has(name));
   return new Map(names.flatMap((name) => (values.has(name) ? [[name, values.get(name)!]] : [])));
 }
 
@@ -128,16 +129,21 @@ export function simulateFailedCell(values: MutableKernelValues, cell: CellCode):
 /** The fields of a value or statement without aliases, functions or top-level `await`. */
 const emptyDefaults = {
   holds: new Map(),
-  isPlain: true,
-  importOf: null,
-  later: new Map(),
+  isImmutable: true,
+  importStatement: null,
+  deferredUses: new Map(),
   changesArguments: false,
   passesTo: new Set<string>(),
-  waits: false,
+  hasTopLevelAwait: false,
 };
 
-/** A statement without code, whose only effect is to use the names in `now` immediately. */
-const syntheticStatement = (now: Uses): Statement => ({ ...emptyDefaults, code: "", declares: new Map(), now });
+/** A statement without code, whose only effect is to use these names. */
+const syntheticStatement = (immediateUses: Uses): Statement => ({
+  ...emptyDefaults,
+  code: "",
+  declares: new Map(),
+  immediateUses,
+});
 
 /** The names that code uses, directly or through functions. Built-in names are omitted. */
 function transitiveUses(values: KernelValues, uses: Uses): ReadonlyMap<string, Use> {
@@ -148,7 +154,7 @@ function transitiveUses(values: KernelValues, uses: Uses): ReadonlyMap<string, U
       if (value === undefined) continue;
       const previousUse = allUses.get(name);
       allUses.set(name, mergeUses(previousUse, use));
-      if (previousUse === undefined) visit(value.later);
+      if (previousUse === undefined) visit(value.deferredUses);
     }
   };
   visit(uses);
@@ -157,7 +163,10 @@ function transitiveUses(values: KernelValues, uses: Uses): ReadonlyMap<string, U
 
 /** Whether a value is built in, or imported from Node or the course's library. These do not mutate their arguments. */
 function isLibrary(value: AbstractValue | undefined): boolean {
-  return value === undefined || (value.importOf !== null && /from ["'](?:distlab["']|node:)/.test(value.importOf));
+  return (
+    value === undefined ||
+    (value.importStatement !== null && /from ["'](?:distlab["']|node:)/.test(value.importStatement))
+  );
 }
 
 /** Whether a function may mutate its arguments. */
@@ -165,14 +174,14 @@ function mayMutateArguments(values: KernelValues, name: string, seen: ReadonlySe
   const value = values.get(name);
   if (value === undefined || isLibrary(value) || seen.has(name)) return false;
   // A function from another module is assumed to mutate its arguments.
-  if (value.changesArguments || value.importOf !== null) return true;
+  if (value.changesArguments || value.importStatement !== null) return true;
   return [...value.passesTo].some((next) => mayMutateArguments(values, next, new Set([...seen, name])));
 }
 
 /** Whether a use may mutate a variable's object: directly, or by passing it to a function or method that does. */
 function mayBeMutated(values: KernelValues, name: string, use: Use): boolean {
-  if (values.get(name)!.isPlain) return false;
-  if (use.changed !== 0 || [...use.givenTo].some((callee) => mayMutateArguments(values, callee))) return true;
+  if (values.get(name)!.isImmutable) return false;
+  if (use.mutationDepth !== 0 || [...use.givenTo].some((callee) => mayMutateArguments(values, callee))) return true;
   return [...use.givenToMethodsOf].some((owner) => !isLibrary(values.get(owner)));
 }
 
@@ -183,7 +192,7 @@ function applyStatement(
   usedNames: ReadonlyMap<string, Use>,
   context: WriteContext,
 ): void {
-  const { later, changesArguments, passesTo } = statement;
+  const { deferredUses, changesArguments, passesTo } = statement;
   const { fingerprint, cell, written } = context;
   const set = (name: string, value: AbstractValue): void => {
     values.set(name, value);
@@ -195,29 +204,29 @@ function applyStatement(
     );
   for (const [name, use] of usedNames) if (mayBeMutated(values, name, use)) recordMutation(values, name, use, context);
   for (const [name, use] of usedNames) {
-    if (!use.assigned && !statement.holds.has(name)) continue;
+    if (!use.isReassigned && !statement.holds.has(name)) continue;
     const old = values.get(name)!;
     const merged = {
       ...old,
-      later: new Map([...old.later, ...later]),
+      deferredUses: new Map([...old.deferredUses, ...deferredUses]),
       passesTo: new Set([...old.passesTo, ...passesTo]),
     };
     const object = `${fingerprint} ${name}`;
-    if (use.assigned) set(name, { ...merged, fingerprint, cell, object, holds: aliasesOf(name) });
+    if (use.isReassigned) set(name, { ...merged, fingerprint, cell, object, holds: aliasesOf(name) });
     else values.set(name, { ...merged, holds: new Map([...old.holds, ...aliasesOf(name)]) });
   }
-  for (const [name, { importOf, isPlain }] of statement.declares) {
+  for (const [name, { importStatement, isImmutable }] of statement.declares) {
     // The same import in two cells gives the same value, unless it imports a cell marked `@module`.
-    const isStableImport = importOf !== null && usedNames.size === 0;
+    const isStableImport = importStatement !== null && usedNames.size === 0;
     set(name, {
-      fingerprint: isStableImport ? importOf : fingerprint,
+      fingerprint: isStableImport ? importStatement : fingerprint,
       cell,
       declaredIn: cell,
-      object: isStableImport ? importOf : `${fingerprint} ${name}`,
+      object: isStableImport ? importStatement : `${fingerprint} ${name}`,
       holds: aliasesOf(name),
-      isPlain,
-      importOf: isStableImport ? importOf : null,
-      later,
+      isImmutable,
+      importStatement: isStableImport ? importStatement : null,
+      deferredUses,
       changesArguments,
       passesTo,
     });
@@ -226,7 +235,7 @@ function applyStatement(
 
 /** The identities of a value's object and of those that it refers to, each at a depth of at least `depth`. */
 function reachableObjects(value: AbstractValue | undefined, depth: Depth): [string, Depth][] {
-  if (value === undefined || value.isPlain) return [];
+  if (value === undefined || value.isImmutable) return [];
   const aliases = [...value.holds].map(([object, inner]): [string, Depth] => [object, Math.max(depth, inner) as Depth]);
   return [[value.object, depth], ...aliases];
 }
@@ -239,11 +248,11 @@ function recordMutation(
   { fingerprint, cell, written }: WriteContext,
 ): void {
   const { object, holds } = values.get(name)!;
-  const isShallow = use.changed === 1 && use.givenTo.size + use.givenToMethodsOf.size === 0;
+  const isShallow = use.mutationDepth === 1 && use.givenTo.size + use.givenToMethodsOf.size === 0;
   const mutatedObjects = new Set([object]);
   for (const [alias, depth] of holds) if (!isShallow || depth === 1) mutatedObjects.add(alias);
   for (const [other, value] of values) {
-    if (value.isPlain || isLibrary(value)) continue;
+    if (value.isImmutable || isLibrary(value)) continue;
     if (!mutatedObjects.has(value.object) && ![...value.holds.keys()].some((alias) => mutatedObjects.has(alias)))
       continue;
     values.set(other, { ...value, fingerprint, cell });

@@ -60,11 +60,11 @@ export class TabCompiler {
     }
   }
 
-  #onReply({ number, answer, failure }: FromCompiler): void {
-    const request = this.#pendingRequests.get(number);
-    this.#pendingRequests.delete(number);
-    if (failure === undefined) request?.resolve(answer);
-    else request?.reject(new Error(failure));
+  #onReply({ requestId, result, errorMessage }: FromCompiler): void {
+    const request = this.#pendingRequests.get(requestId);
+    this.#pendingRequests.delete(requestId);
+    if (errorMessage === undefined) request?.resolve(result);
+    else request?.reject(new Error(errorMessage));
   }
 
   #rejectAll(reason: string): void {
@@ -74,13 +74,13 @@ export class TabCompiler {
   }
 
   /** Sends a request to the worker, starting it if necessary, and resolves with the reply. */
-  async ask(question: CompilerRequest): Promise<unknown> {
+  async ask(request: CompilerRequest): Promise<unknown> {
     const worker = await this.start();
     this.#requestCount += 1;
-    const number = this.#requestCount;
+    const requestId = this.#requestCount;
     return new Promise((resolve, reject) => {
-      this.#pendingRequests.set(number, { resolve, reject });
-      worker.send({ number, question });
+      this.#pendingRequests.set(requestId, { resolve, reject });
+      worker.send({ requestId, request });
     });
   }
 

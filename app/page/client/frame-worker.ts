@@ -47,7 +47,7 @@ const createFrameStarter =
     const onAlive = (): void => {
       missedPings = 0;
       if (queuedMessages === null) return;
-      // The worker starts from `bootstrapUrl`, a tiny script that evaluates its first message: the source `program`.
+      // The worker starts from `bootstrapUrl`, a tiny script that evaluates its first message.
       for (const message of [bootstrapUrl, program, ...queuedMessages]) post(message);
       queuedMessages = null;
     };

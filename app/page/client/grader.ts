@@ -88,10 +88,9 @@ function judgeInWorker(
       program,
       (data) => {
         const message = data as FromCellsWorker;
-        // A "told" message wraps a report from the judge, the code that runs the checks.
-        if (message.kind !== "told") return;
-        if (message.told.kind === "done") finish();
-        else recordJudgeMessage(report, message.told, progressOptions);
+        if (message.kind !== "judge report") return;
+        if (message.report.kind === "done") finish();
+        else recordJudgeMessage(report, message.report, progressOptions);
       },
       (reason) => {
         if (reason === outOfMemoryReason) report.unfinished.push(`the answer was stopped, because ${reason}`);

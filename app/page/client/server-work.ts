@@ -86,7 +86,7 @@ async function mapFromContents(): Promise<CourseMap> {
 export const serverWork: ReadersWork = {
   async loadMap() {
     const map = await nullOnStatus(404, requestJson<CourseMap>("course"));
-    return { map: map ?? (await mapFromContents()), isCourse: map !== null };
+    return { map: map ?? (await mapFromContents()), hasCourseApi: map !== null };
   },
   summaries: () => requestJson("course/summaries"),
   searchEntries: () => requestJson("course/search"),

@@ -153,13 +153,12 @@ export class TabKernel implements ChapterKernel {
 
   #onWorkerMessage(message: FromCellsWorker): void {
     if (message.kind === "answered") {
-      this.#pendingRequests.get(message.number)?.(message.answer);
-      this.#pendingRequests.delete(message.number);
+      this.#pendingRequests.get(message.requestId)?.(message.answer);
+      this.#pendingRequests.delete(message.requestId);
       return;
     }
     if (message.kind === "request") return void this.#serveRequest(message);
-    // A "told" message is a report from a worker that judges an answer (see grader.ts).
-    if (message.kind === "told") return;
+    if (message.kind === "judge report") return;
     if (message.kind === "limit") return this.#setTimeLimit(message.limitMs);
     const run = [...this.#runs.values(), this.#currentRun].find((candidate) => candidate?.id === message.run);
     if (message.kind === "ended") run?.end(message.ok ? "ok" : "error");
@@ -169,12 +168,12 @@ export class TabKernel implements ChapterKernel {
   /** Serves a request that the worker cannot handle itself: compiling an answer, or judging it in another worker. */
   async #serveRequest(request: Extract<FromCellsWorker, { readonly kind: "request" }>): Promise<void> {
     const worker = this.#worker;
-    const { number } = request;
+    const { requestId } = request;
     let message: ToCellsWorker;
     try {
-      message = { kind: "reply", number, reply: await this.#replyTo(request) };
+      message = { kind: "reply", requestId, reply: await this.#replyTo(request) };
     } catch (error) {
-      message = { kind: "reply", number, failure: error instanceof Error ? error.message : String(error) };
+      message = { kind: "reply", requestId, failure: error instanceof Error ? error.message : String(error) };
     }
     worker?.send(message);
   }
@@ -307,7 +306,7 @@ export class TabKernel implements ChapterKernel {
   }
 
   async #compile(code: string, declarations: string, isRepeat: boolean): Promise<PreparedCell> {
-    return (await this.#compiler.ask({ kind: "prepare", code, declarations, repeats: isRepeat })) as PreparedCell;
+    return (await this.#compiler.ask({ kind: "prepare", code, declarations, isRerun: isRepeat })) as PreparedCell;
   }
 
   /** Sends the worker the answers, solutions and `lazyParts` that this code needs. */
@@ -407,12 +406,12 @@ export class TabKernel implements ChapterKernel {
   }
 
   /** Sends a request to the service named `target`: the compiler's diagnostics (`objections`), or the library. */
-  async ask(target: string, question: object): Promise<unknown> {
+  async ask(target: string, argument: object): Promise<unknown> {
     if (target === diagnosticsTarget) {
-      const draft = question as CellDraft;
+      const draft = argument as CellDraft;
       return { found: await this.#compiler.ask({ kind: "objections", draft, declarations: this.#declarations }) };
     }
-    const undeclaredNames = namesToForget(target, question);
+    const undeclaredNames = namesToForget(target, argument);
     if (undeclaredNames !== null) {
       this.#declarations = await this.#compiler.undeclare(undeclaredNames, this.#declarations);
       this.#hasUndeclared = true;
@@ -425,10 +424,10 @@ export class TabKernel implements ChapterKernel {
     await this.#sendPart(worker, "library").catch(() => undefined);
     if (worker !== this.#worker) return null;
     this.#requestCount += 1;
-    const number = this.#requestCount;
+    const requestId = this.#requestCount;
     return new Promise((resolve) => {
-      this.#pendingRequests.set(number, resolve);
-      worker.send({ kind: "ask", number, target, question } satisfies ToCellsWorker);
+      this.#pendingRequests.set(requestId, resolve);
+      worker.send({ kind: "ask", requestId, target, argument } satisfies ToCellsWorker);
     });
   }
 

@@ -25,8 +25,8 @@ const diffTheme = EditorView.theme({
   "& .cm-collapsedLines": { background: "var(--tint) !important", color: "var(--soft) !important", fontSize: "13px" },
 });
 
-/** Creates a read-only view of the changes from `before` to `after`. `label` is its accessible name. */
-export function createDiffView(parent: HTMLElement, before: string, after: string, label: string): EditorView {
+/** Creates a read-only view of the changes from `before` to `after`. */
+export function createDiffView(parent: HTMLElement, before: string, after: string, ariaLabel: string): EditorView {
   return new EditorView({
     parent,
     state: EditorState.create({
@@ -39,7 +39,7 @@ export function createDiffView(parent: HTMLElement, before: string, after: strin
         editorTheme,
         EditorState.readOnly.of(true),
         EditorView.editable.of(false),
-        EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),
+        EditorView.contentAttributes.of({ "aria-label": ariaLabel, tabindex: "0" }),
         unifiedMergeView({ original: before, mergeControls: false, gutter: false, collapseUnchanged: { minSize: 6 } }),
       ],
     }),

@@ -64,8 +64,7 @@ export function PlayerCodePanel({
   isSimulated,
 }: PlayerCodePanelProperties): JSX.Element {
   const event = currentEvent.value;
-  // The run with the reader's "What if?" changes (`future`), if the player shows it instead of the original.
-  const changedRun = whatIf?.side.value === "after" ? whatIf.future.value : null;
+  const changedRun = whatIf?.side.value === "after" ? whatIf.changedRun.value : null;
   const fetchedLines = useExecutedLines(recordedLines ? undefined : whatIf, changedRun ?? player, event);
   const lines = recordedLines ?? fetchedLines;
   const onMark = useCallback((steps: readonly StepLines[]) => player.markEvents(steps), [player]);

@@ -102,9 +102,9 @@ export function openProtocolDialog(dialogOptions: ProtocolDialogOptions): void {
   render(<ProtocolDialog {...dialogOptions} onClose={onClose} />, container);
 }
 
-/** Opens the dialog at a protocol. `name` is its file's name without `.ts`, as in `distlab read`. */
-export function openProtocolByName(name: string): void {
-  openProtocolDialog({ initialFile: protocolFiles.find((file) => file.name === `${name}.ts`) });
+/** Opens the dialog at a protocol, which is named as in `distlab read`. */
+export function openProtocolByName(fileStem: string): void {
+  openProtocolDialog({ initialFile: protocolFiles.find((file) => file.name === `${fileStem}.ts`) });
 }
 
 /** Opens the dialog with the protocols that a chapter's code uses at the top of the list, and shows the first. */

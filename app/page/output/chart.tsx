@@ -9,8 +9,7 @@ import { useNearViewport } from "./use-near-viewport";
 import type { ChartSpace } from "./vega";
 import type { JsonObject } from "../../notebook/json";
 
-/** `failed` holds the error message. */
-type DrawStatus = "waiting" | "drawn" | { readonly failed: string };
+type DrawStatus = "waiting" | "drawn" | { readonly errorMessage: string };
 
 /** The height in pixels of what surrounds the plot: the cell's bar, a slider, the axes and the caption. */
 const reservedHeight = 250;
@@ -55,7 +54,7 @@ export function Chart({
       else setStatus("drawn");
     };
     draw().catch((error: unknown) => {
-      if (!cancelled) setStatus({ failed: error instanceof Error ? error.message : String(error) });
+      if (!cancelled) setStatus({ errorMessage: error instanceof Error ? error.message : String(error) });
       // Rethrow a failure to load Vega, so that the page's global handler shows its banner for missing scripts.
       if (isModuleLoadError(error)) throw error;
     });
@@ -73,7 +72,7 @@ export function Chart({
       />
       {status === "drawn" ? null : children}
       {typeof status === "object" ? (
-        <figcaption class="soft">This chart cannot be drawn: {status.failed}</figcaption>
+        <figcaption class="soft">This chart cannot be drawn: {status.errorMessage}</figcaption>
       ) : null}
     </figure>
   );

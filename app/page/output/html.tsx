@@ -87,8 +87,8 @@ function StaticFrame({ html }: { html: string }): JSX.Element {
 
 export function HtmlOutput({ html }: { html: string }): JSX.Element {
   const isSafeInline = useMemo(() => pageEnvironment.sanitizeHtmlOutput(html) !== null, [html]);
-  // `isCourse` is false on a plain Jupyter server, which does not serve the host page.
+  // A plain Jupyter server does not serve the host page.
   if (!isSafeInline)
-    return currentCourse.value?.isCourse === true ? <ScriptFrame html={html} /> : <StaticFrame html={html} />;
+    return currentCourse.value?.hasCourseApi === true ? <ScriptFrame html={html} /> : <StaticFrame html={html} />;
   return <ShadowContent content={html} render={(source) => pageEnvironment.sanitizeHtmlOutput(source)} />;
 }

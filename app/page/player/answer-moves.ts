@@ -10,9 +10,9 @@ const schedulePattern = /(export const \w+: (?:readonly )?Move\[\] = )\[[^]*?\n?
 /** Whether an answer's source code exports exactly one list of moves (a schedule). */
 export const isSchedule = (text: string): boolean => text.match(new RegExp(schedulePattern, "g"))?.length === 1;
 
-/** Replaces the list of moves in an answer's text. `code` is a run's moves, in the form `moves: […]`. */
-export const withMoves = (text: string, code: string): string =>
-  text.replace(schedulePattern, (_all, prefix: string) => `${prefix}${code.replace(/^moves: /, "")};`);
+/** Replaces the list of moves in an answer's text with a run's, which has the form `moves: […]`. */
+export const withMoves = (text: string, movesCode: string): string =>
+  text.replace(schedulePattern, (_all, prefix: string) => `${prefix}${movesCode.replace(/^moves: /, "")};`);
 
 export type Move = Extract<RunChange, { kind: "play" }>["move"];
 

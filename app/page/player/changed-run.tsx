@@ -1,22 +1,21 @@
 /**
  * Components for a run that the reader has changed ("What if …"): a header with the result above the player, and the
- * details in the player's menu. `Future` is the type of such a run, and `WhatIf` holds the reader's changes.
+ * details in the player's menu.
  */
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Difference } from "../../../lib/what-if/messages";
-import type { Future, WhatIf } from "../state/running/what-if";
+import type { ChangedRun, Difference } from "../../../lib/what-if/messages";
+import type { WhatIf } from "../state/running/what-if";
 import { generateChangedCell } from "./generate-cell";
 import { describeFirstDifference, leadingDifference, formatRunOutcome, changedRunTitle } from "./changed-run-text";
 import type { PagePlayer } from "./page-player";
 
-/** Says when the changed run first departs from the original (`partsAt`). */
-function describeDivergence({ partsAt, model }: Future): string {
-  return `Both runs are the same until ${model.time === "ms" ? `${partsAt} ms` : `step ${partsAt}`}.`;
+function describeDivergence({ partsAt: divergesAt, model }: ChangedRun): string {
+  return `Both runs are the same until ${model.time === "ms" ? `${divergesAt} ms` : `step ${divergesAt}`}.`;
 }
 
 /** Buttons that export the changed run, at the current time, as a link or a new cell. */
-function ExportButtons({ changedRun, whatIf }: { changedRun: Future; whatIf: WhatIf }): JSX.Element | null {
+function ExportButtons({ changedRun, whatIf }: { changedRun: ChangedRun; whatIf: WhatIf }): JSX.Element | null {
   const { host } = whatIf;
   if (host === undefined) return null;
   const cellSource = (): string | null => generateChangedCell(host.source?.() ?? "", changedRun, whatIf.at);
@@ -78,7 +77,7 @@ function BeforeAfterToggle({ whatIf, player }: { whatIf: WhatIf; player: PagePla
 }
 
 interface Properties {
-  readonly changedRun: Future;
+  readonly changedRun: ChangedRun;
   readonly whatIf: WhatIf;
   readonly player: PagePlayer;
   /** Additional action buttons. */
@@ -89,7 +88,7 @@ interface Properties {
  * Whether there is an original run (`before`) to compare with. There may be none if the reader picks each step by hand;
  * `next` then holds the possible next steps.
  */
-const hasComparison = ({ before, next }: Future): boolean => before !== undefined || !next;
+const hasComparison = ({ before, next }: ChangedRun): boolean => before !== undefined || !next;
 
 /** Shows the result from the cell's `outcome` option, or else the most important difference from the original run. */
 function ResultSummary({ changedRun, player }: Omit<Properties, "whatIf">): JSX.Element {

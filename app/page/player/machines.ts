@@ -35,11 +35,8 @@ interface PlaybackPosition {
   readonly y: number;
 }
 
-/**
- * Playback durations at normal speed: a typical message's flight, and the longest wait between two steps without
- * (`quiet`) and with (`busy`) messages in flight.
- */
-const playbackSeconds = { message: 0.7, quiet: 1.2, busy: 4 } as const;
+/** Playback durations at normal speed. A wait is the time between two steps. */
+const playbackSeconds = { typicalFlight: 0.7, maxWaitWithoutMessages: 1.2, maxWaitWithMessages: 4 } as const;
 
 /** A click within this many pixels of a link selects it. */
 const linkHitTolerance = 14;
@@ -165,8 +162,8 @@ export class MachinesView {
     const [step, next = step] = [steps[playback.index]!, steps[playback.index + 1]];
     const isQuiet = pointsAt(this.#model, { ...position, isMoving: true }).length === 0;
     const pace = Math.max(
-      this.#typicalLatency / playbackSeconds.message,
-      (next.at - step.at) / playbackSeconds[isQuiet ? "quiet" : "busy"],
+      this.#typicalLatency / playbackSeconds.typicalFlight,
+      (next.at - step.at) / playbackSeconds[isQuiet ? "maxWaitWithoutMessages" : "maxWaitWithMessages"],
     );
     return this.seek(Math.min(next.at, position.at + elapsedSeconds * pace));
   }

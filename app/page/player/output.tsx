@@ -14,7 +14,8 @@ import { useNearViewport } from "../output/use-near-viewport";
 import { isModuleLoadError } from "../client/connectivity";
 import { isPrerendering } from "../state/navigation/address";
 import { anchorScrollBelow } from "../state/navigation/reading-position";
-import type { PlayerCommand, Future, SavedPlayerState, WhatIf } from "../state/running/what-if";
+import type { ChangedRun } from "../../../lib/what-if/messages";
+import type { PlayerCommand, SavedPlayerState, WhatIf } from "../state/running/what-if";
 import { lazyComponent } from "../views/common/lazy-component";
 import { ChangedRunHeader, ChangedRunMenu } from "./changed-run";
 import { announcementOf } from "./changed-run-text";
@@ -82,8 +83,8 @@ function createLongRunSource(whatIf: WhatIf, events: LongRunSource["eventCounts"
   };
 }
 
-/** Converts a changed run (a `Future`) to the player's input: both runs, and where they differ. */
-function runsOf({ model, before, events, partsAt, differences }: Future, whatIf: WhatIf): PlayerRuns {
+/** Converts a changed run to the player's input: both runs, and where they differ. */
+function runsOf({ model, before, events, partsAt, differences }: ChangedRun, whatIf: WhatIf): PlayerRuns {
   const comparison = { divergesAt: before ? partsAt : NaN, differences: before ? differences.map(({ at }) => at) : [] };
   return { models: { before, after: model }, comparison, longRunSource: createLongRunSource(whatIf, events) };
 }
@@ -160,7 +161,7 @@ function usePlayer(
     });
     return () => {
       cancelled = true;
-      if (mounted !== null && !whatIf?.future.peek())
+      if (mounted !== null && !whatIf?.changedRun.peek())
         savedStates.set(player, mounted.snapshot).set("", mounted.snapshot);
       mounted?.destroy();
     };
@@ -173,7 +174,7 @@ function usePlayer(
  * @returns a function that runs the cell to load the rest of the run, or null if that is not needed
  */
 function useRuns(player: PagePlayer | null, original: PlayerModel, whatIf: WhatIf | undefined): (() => void) | null {
-  const changedRun = whatIf?.future.value ?? null;
+  const changedRun = whatIf?.changedRun.value ?? null;
   const [loadWholeRun, setLoadWholeRun] = useState<(() => void) | null>(null);
   const comparingPlayer = useRef<PagePlayer | null>(null);
   // A layout effect, so that the change is visible in the next paint.
@@ -222,7 +223,7 @@ function executeCommand(command: PlayerCommand, container: HTMLElement, player: 
   // "scaled": the reader has changed the load or the latency.
   if (command.kind === "scaled") {
     player.resumeAfterScaling(command);
-    return announce(announcementOf(whatIf.future.peek()!));
+    return announce(announcementOf(whatIf.changedRun.peek()!));
   }
   if (command.kind === "touch")
     return player.replayPictureClick(command.x, command.y, command.byFinger, () =>
@@ -239,7 +240,7 @@ function executeCommand(command: PlayerCommand, container: HTMLElement, player: 
     .find((element) => element !== null);
   if (target) target.focus({ preventScroll: true });
   else player.focus();
-  const changedRun = whatIf.future.peek();
+  const changedRun = whatIf.changedRun.peek();
   if (changedRun !== null) announce(announcementOf(changedRun));
   if (command.kind === "answer" && command.playsOn) player.resumePlayback();
 }
@@ -331,7 +332,7 @@ export function PlayerOutput({ value, run, lines, onEvent, actions, children }: 
   const player = typeof playerOrStatus === "string" ? null : playerOrStatus;
   useLayoutEffect(() => code.updateSlot(player), [player, code.isShown]);
   const loadWholeRun = useRuns(player, value as PlayerModel, whatIf);
-  const [changedRun, offer, commands] = [whatIf?.future.value, whatIf?.offer.value, whatIf?.commands.value];
+  const [changedRun, offer, commands] = [whatIf?.changedRun.value, whatIf?.offer.value, whatIf?.commands.value];
   useLayoutEffect(() => player?.showWhatIfPanel(Boolean(offer)), [player, Boolean(offer)]);
   // This must follow the effects above, which can change a new player's height.
   useLayoutEffect(() => (player ? restoreScroll() : undefined), [player]);

@@ -299,15 +299,12 @@ export class PagePlayer extends Player {
     this.hooks.onTargetClick!(hit, this.unfoldedModel, point);
   }
 
-  /**
-   * Changes the load or latency from the current time on, or from the start if playback has ended. `top` is the moved
-   * slider's top edge in the viewport.
-   */
-  private applyScaling(change: ScaleChange["change"], top: number): Promise<void> {
+  /** Changes the load or latency from the current time on, or from the start if playback has ended. */
+  private applyScaling(change: ScaleChange["change"], sliderTop: number): Promise<void> {
     const hasEnded = this.index === this.model.steps.length - 1 && !this.model.beyond?.later;
     const moment = hasEnded ? { event: 0, at: 0 } : { event: this.event, at: this.viewSwitch.machines!.currentTime };
     this.pause();
-    return this.hooks.onScale!({ change, ...moment, top });
+    return this.hooks.onScale!({ change, ...moment, top: sliderTop });
   }
 
   /** Resumes the changed run at the time at which the reader moved a slider. */

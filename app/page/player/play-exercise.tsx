@@ -17,7 +17,7 @@ const moveKeyOf = (move: unknown): string => JSON.stringify(move, Object.keys(mo
 
 /** The run that the reader of an exercise plays by hand. */
 export class ExercisePlaySession {
-  /** The state of the reader's moves. Its `future` is the run that they have produced so far. */
+  /** The state of the reader's moves. */
   readonly whatIf = new WhatIf(async (request) => {
     const sendRequest = async (): Promise<WhatIfAnswer> =>
       ((await this.chapter.kernel.ask("distlab.what-if", request)) as WhatIfAnswer | null) ?? { kind: "unknown" };
@@ -61,7 +61,7 @@ export class ExercisePlaySession {
   }
 
   writeMovesToAnswer(): void {
-    this.#lastWrittenText = withMoves(this.exercise.text.peek(), this.whatIf.future.peek()!.code);
+    this.#lastWrittenText = withMoves(this.exercise.text.peek(), this.whatIf.changedRun.peek()!.code);
     this.exercise.edit(this.#lastWrittenText);
   }
 
@@ -69,7 +69,7 @@ export class ExercisePlaySession {
   syncAnswer(): void {
     const text = this.exercise.text.peek();
     const playedMoves =
-      this.whatIf.future.peek()?.changes.map((change) => change.kind === "play" && moveKeyOf(change.move)) ?? [];
+      this.whatIf.changedRun.peek()?.changes.map((change) => change.kind === "play" && moveKeyOf(change.move)) ?? [];
     const answerMoves = parseAnswerMoves(text)?.map(moveKeyOf);
     const extendsAnswer =
       answerMoves !== undefined &&
@@ -81,7 +81,7 @@ export class ExercisePlaySession {
 
 export function PlayExercise({ session }: { session: ExercisePlaySession }): JSX.Element {
   const { whatIf } = session;
-  const [initialRun, changedRun, error] = [session.initialRun.value, whatIf.future.value, session.error.value];
+  const [initialRun, changedRun, error] = [session.initialRun.value, whatIf.changedRun.value, session.error.value];
   if (initialRun === null || changedRun === null) {
     return (
       <div class="play-exercise">

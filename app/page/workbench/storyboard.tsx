@@ -9,8 +9,8 @@ import { isFailureAction } from "./step";
 interface Properties {
   readonly story: Storyboard;
   readonly selectedFrame: StoryFrame | undefined;
-  /** Called when a row is selected. `line` is the number of the source line whose link was clicked, if any. */
-  readonly onChoose: (frame: StoryFrame, line?: number) => void;
+  /** Called when a row is selected. */
+  readonly onChoose: (frame: StoryFrame, clickedLine?: number) => void;
 }
 
 const colourOf = (column: number): string => `var(--n${(column % 8) + 1})`;
@@ -38,21 +38,21 @@ function StateBox({ box, previous }: { box: StoryBox | null; previous: StoryBox 
   );
 }
 
-/** One column's state after a step. `previous` is the cell above, and `column` is the column's index. */
+/** One column's state after a step. */
 function StateCell({
   cell,
-  previous,
-  column,
+  cellAbove,
+  columnIndex,
 }: {
   cell: StoryCell;
-  previous: StoryCell | undefined;
-  column: number;
+  cellAbove: StoryCell | undefined;
+  columnIndex: number;
 }): JSX.Element {
   return (
-    <td class="story-cell" data-caption={cell.caption} style={{ "--node": colourOf(column) }}>
+    <td class="story-cell" data-caption={cell.caption} style={{ "--node": colourOf(columnIndex) }}>
       <div>
         {cell.boxes.map((box, index) => (
-          <StateBox key={index} box={box} previous={previous && (previous.boxes[index] ?? null)} />
+          <StateBox key={index} box={box} previous={cellAbove && (cellAbove.boxes[index] ?? null)} />
         ))}
       </div>
       {cell.caption}
@@ -115,7 +115,7 @@ function FrameRow({
         ))}
       </td>
       {frame.cells.map((cell, index) => (
-        <StateCell key={index} cell={cell} previous={previous?.cells[index]} column={index} />
+        <StateCell key={index} cell={cell} cellAbove={previous?.cells[index]} columnIndex={index} />
       ))}
     </tr>
   );

@@ -90,8 +90,8 @@ function useLatestResult({
   grading,
 }: ExerciseSession): (CheckedAnswer & { readonly key: number }) | undefined {
   const latestResult = useRef<CheckedAnswer & { readonly key: number }>(undefined);
-  // The grading phase and the stored check's time (`at`) at the last render, to detect a new result.
-  const previousInputs = useRef<{ phase?: object; at?: string | undefined }>({});
+  // The grading phase and the stored check's time at the last render, to detect a new result.
+  const previousInputs = useRef<{ phase?: object; checkedAt?: string | undefined }>({});
   const [phase, storedCheck, file] = [grading.phase.value, grading.state.value?.last, exercise.file.peek()];
   if (phase.kind === "checking") return latestResult.current;
   const key = (latestResult.current?.key ?? 0) + 1;
@@ -104,9 +104,9 @@ function useLatestResult({
       // A failing check's step recording (`stepped`) includes the text that was checked.
       source: result.checks.find(({ stepped }) => stepped)?.stepped?.file.text ?? source,
     };
-  } else if (storedCheck && storedCheck.at !== previousInputs.current.at)
+  } else if (storedCheck && storedCheck.at !== previousInputs.current.checkedAt)
     latestResult.current = { key, result: storedCheck.result, source, storedAt: storedCheck.at };
-  previousInputs.current = { phase, at: storedCheck?.at };
+  previousInputs.current = { phase, checkedAt: storedCheck?.at };
   return latestResult.current;
 }
 

@@ -92,9 +92,8 @@ function drawGraph(
   }
   for (const vertex of spec.boxes) drawVertex(sheet, vertex, boxes.get(vertex.name)!, spacing.boxWidth);
   for (const write of labelWriters) write(spacing.labelWidth);
-  // `crowding` is the penalty for overlaps. If a sheet `isSqueezed`, fewer panels are put side by side.
-  sheet.crowding += 4 * router.collisions;
-  sheet.isSqueezed = spacing.isTransposed || sheet.crowding >= 2 || (spacing.boxWidth < 80 && sheet.widthMax < 320);
+  sheet.labelPenalty += 4 * router.collisions;
+  sheet.isSqueezed = spacing.isTransposed || sheet.labelPenalty >= 2 || (spacing.boxWidth < 80 && sheet.widthMax < 320);
   return sheet;
 }
 
@@ -145,7 +144,7 @@ export const graph: FigureKind<Graph> = {
       const cost =
         baseCost +
         overflowCost(sheets.map(({ bounds }) => bounds)) +
-        sum(sheets.map(({ crowding }) => crowding)) / frames.length;
+        sum(sheets.map(({ labelPenalty }) => labelPenalty)) / frames.length;
       if (cost < best.cost) best = { cost, sheets };
     }
     return best.sheets;

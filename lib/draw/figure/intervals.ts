@@ -386,7 +386,7 @@ export const intervals: FigureKind<IntervalsOptions> = {
       labelWidth,
       palette: paletteOf(rows),
     };
-    // The rows move apart if that makes room for labels. `crowding` is a sheet's penalty for badly placed ones.
+    // The rows move apart if that makes room for labels.
     const hasArrows = frames.some(({ arrows = [] }) => arrows.length > 0);
     const hasPointLabels = rows.some(({ points = [] }) => points.some(({ text }) => text));
     let best = { cost: Infinity, sheets: [] as readonly Sheet[] };
@@ -395,10 +395,10 @@ export const intervals: FigureKind<IntervalsOptions> = {
       const sheets = frames.map((spec) =>
         new IntervalsPainter(spec, axis).draw(extraSpacing + (hasArrows ? 38 : hasPointLabels ? 28 : 16)),
       );
-      const cost = sum(sheets.map(({ crowding }) => crowding)) + extraSpacing / 40;
+      const cost = sum(sheets.map(({ labelPenalty }) => labelPenalty)) + extraSpacing / 40;
       if (cost < best.cost) best = { cost, sheets };
     }
-    for (const sheet of best.sheets) sheet.isSqueezed ||= sheet.crowding >= 2;
+    for (const sheet of best.sheets) sheet.isSqueezed ||= sheet.labelPenalty >= 2;
     return best.sheets;
   },
   describe({ rows, arrows = [], lines = [], bands = [], unit }) {

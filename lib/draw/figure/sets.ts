@@ -56,18 +56,21 @@ export function readSets(options: SetsOptions): SetsSpec {
   return spec;
 }
 
-/** The names of the nodes that are in several sets (`shared`), and the note about them. */
+/** The names of the nodes that are in several sets, and the note about them. */
 function overlapOf({ nodes, sets, overlap }: SetsSpec): {
-  readonly shared: readonly string[];
+  readonly namesInSeveral: readonly string[];
   readonly text: FigureText;
 } {
-  if (overlap === false) return { shared: [], text: "" };
-  const shared = nodes
+  if (overlap === false) return { namesInSeveral: [], text: "" };
+  const namesInSeveral = nodes
     .map(({ name }) => name)
     .filter((name) => sets.filter(({ members }) => members.includes(name)).length > 1);
-  const subject = shared.length === 0 ? "no node is" : `${list(shared)} ${shared.length === 1 ? "is" : "are"}`;
+  const subject =
+    namesInSeveral.length === 0
+      ? "no node is"
+      : `${list(namesInSeveral)} ${namesInSeveral.length === 1 ? "is" : "are"}`;
   const defaultText = sets.length < 2 ? "" : `${subject} in ${sets.length === 2 ? "both" : "more than one"}`;
-  return { shared, text: overlap ?? defaultText };
+  return { namesInSeveral, text: overlap ?? defaultText };
 }
 
 /** The text in a node's box, which this file calls a card. */
@@ -164,11 +167,11 @@ function drawClient(sheet: Sheet, spec: SetsSpec, side: "above" | "below", cards
 }
 
 function drawOverlapNote(sheet: Sheet, spec: SetsSpec): void {
-  const { shared, text: note } = overlapOf(spec);
-  const text = textBlock(note, "strong", shared.length > 0 ? "good" : "ink", sheet.widthMax - 48);
+  const { namesInSeveral, text: note } = overlapOf(spec);
+  const text = textBlock(note, "strong", namesInSeveral.length > 0 ? "good" : "ink", sheet.widthMax - 48);
   const [x, y] = [centreOf(sheet.bounds).x, sheet.bottom + 10];
   sheet.write(text, x, y);
-  if (shared.length === 0 || text.height === 0) return;
+  if (namesInSeveral.length === 0 || text.height === 0) return;
   sheet.rect({ x: x - text.width / 2 - 20, y: y + 2, width: 12, height: 12 }, 3, { stroke: "good", weight: 3 });
 }
 
@@ -198,14 +201,14 @@ export const sets: FigureKind<SetsSpec> = {
       }));
       for (const card of cards) sheet.reserve(card);
       const labelWriters = drawOutlines(sheet, spec, cards, gap);
-      const { shared } = overlapOf(spec);
+      const { namesInSeveral } = overlapOf(spec);
       for (const [nodeIndex, node] of spec.nodes.entries()) {
         const paint = cardPaint(node, "soft");
         sheet.rect(cards[nodeIndex]!, 7, { fill: "panel" });
         sheet.rect(
           cards[nodeIndex]!,
           7,
-          shared.includes(node.name) ? { ...paint, stroke: "good", weight: 3.2 } : paint,
+          namesInSeveral.includes(node.name) ? { ...paint, stroke: "good", weight: 3.2 } : paint,
         );
         sheet.writeIn(cardText(node, palette(node.name), wrapWidth), cards[nodeIndex]!);
         if (node.down) drawDownMarker(sheet, cards[nodeIndex]!);

@@ -30,8 +30,8 @@ export interface Paint {
 export class Sheet {
   /** The colours used so far, which the SVG's style sheet must define. */
   readonly colours = new Set<Colour>();
-  /** A penalty for labels that lie on a line or far from their subject. The layout with less crowding is preferred. */
-  crowding = 0;
+  /** For labels that lie on a line or far from their subject. The layout with the lower penalty is preferred. */
+  labelPenalty = 0;
   /** Whether the figure had to be wrapped, transposed or cramped to fit. Fewer frames are then put side by side. */
   isSqueezed = false;
   /** The items that can be ticked. */
@@ -86,10 +86,10 @@ export class Sheet {
     this.graphics.push(element("path", { d, ...this.attributes(paint) }));
   }
 
-  /** Draws a straight line. `weight` is the penalty for a label that covers it, not the stroke width. */
-  line(from: Point, to: Point, paint: Paint, weight = 1): void {
+  /** Draws a straight line. A label that covers it gets the penalty. */
+  line(from: Point, to: Point, paint: Paint, coverPenalty = 1): void {
     this.path(`M${xy(from)}L${xy(to)}`, paint);
-    this.avoid([from, to], weight);
+    this.avoid([from, to], coverPenalty);
   }
 
   rect(box: Box, rx: number, paint: Paint): void {
@@ -152,7 +152,7 @@ export class Sheet {
         Array.from({ length: 12 }, (_, hour) => boxBeside(subject, directionAtTurn(hour / 12), text, gap)),
       );
     const linePenalty = this.linesUnder(box);
-    this.crowding += Math.min(1, linePenalty) + (bestCandidate === undefined ? 2 : 0);
+    this.labelPenalty += Math.min(1, linePenalty) + (bestCandidate === undefined ? 2 : 0);
     if (linePenalty > 0) this.texts.push(this.rectangle(box, 3, { fill: "bg", tint: 0.88 }));
     if (bestCandidate === undefined) {
       const x = Math.min(Math.max(subject.x, box.x), box.x + box.width);

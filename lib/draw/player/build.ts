@@ -135,12 +135,12 @@ class StepBuilder {
   readonly drafts: StepDraft[] = [];
   readonly initialStates: NodeState[];
   private readonly laneOf: ReadonlyMap<NodeId, number>;
-  /** Each node's current state, by lane. `order` lists the field names, and `values` has each field's text. */
+  /** Each node's current state, by lane. */
   private readonly displayedStates: {
     role: string;
     condition: "up" | "down" | "paused";
-    order: readonly string[];
-    values: Map<string, string>;
+    fieldNames: readonly string[];
+    fieldTexts: Map<string, string>;
   }[];
   /** A node's new role and fields, by the trace index of the event that led to them. */
   private readonly changes: ReadonlyMap<number, Change>;
@@ -153,7 +153,12 @@ class StepBuilder {
     private readonly plan: Pick<Plan, "nodes" | "from" | "to">,
   ) {
     this.laneOf = new Map(plan.nodes.map((node, index) => [node, index]));
-    this.displayedStates = plan.nodes.map(() => ({ role: "", condition: "up" as const, order: [], values: new Map() }));
+    this.displayedStates = plan.nodes.map(() => ({
+      role: "",
+      condition: "up" as const,
+      fieldNames: [],
+      fieldTexts: new Map(),
+    }));
     this.changes = changesByEvent(run);
     this.initialStates = [];
   }
@@ -194,8 +199,8 @@ class StepBuilder {
   private enterWindow(): void {
     this.hasEnteredWindow = true;
     for (const node of this.plan.nodes) this.applySkippedView(node);
-    for (const [lane, { role, condition, order, values }] of this.displayedStates.entries()) {
-      this.initialStates.push({ lane, role, condition, order, fields: [...values] });
+    for (const [lane, { role, condition, fieldNames, fieldTexts }] of this.displayedStates.entries()) {
+      this.initialStates.push({ lane, role, condition, order: fieldNames, fields: [...fieldTexts] });
     }
   }
 
@@ -247,7 +252,7 @@ class StepBuilder {
   }
 
   private currentFields(lane: number): { readonly [name: string]: string } {
-    return Object.fromEntries(this.displayedStates[lane]!.values);
+    return Object.fromEntries(this.displayedStates[lane]!.fieldTexts);
   }
 
   private updateState(
@@ -259,17 +264,17 @@ class StepBuilder {
     const before = { ...node };
     if (condition !== undefined) node.condition = condition;
     if (role !== undefined) node.role = role;
-    const differences = fields ? differencesOf(node.values, fields) : [];
+    const differences = fields ? differencesOf(node.fieldTexts, fields) : [];
     for (const [name, value] of differences) {
-      if (value === null) node.values.delete(name);
-      else node.values.set(name, value);
+      if (value === null) node.fieldTexts.delete(name);
+      else node.fieldTexts.set(name, value);
     }
-    if (fields && Object.keys(fields).join("\n") !== node.order.join("\n")) node.order = Object.keys(fields);
+    if (fields && Object.keys(fields).join("\n") !== node.fieldNames.join("\n")) node.fieldNames = Object.keys(fields);
     const state: NodeState = {
       lane,
       fields: differences,
       ...(node.role === before.role ? {} : { role: node.role }),
-      ...(node.order === before.order ? {} : { order: node.order }),
+      ...(node.fieldNames === before.fieldNames ? {} : { order: node.fieldNames }),
       ...(node.condition === before.condition ? {} : { condition: node.condition }),
     };
     return Object.keys(state).length > 2 || differences.length > 0 ? state : undefined;

@@ -17,8 +17,8 @@ import type { Plan, ScaledPlan } from "./shown";
 
 export type { Plan } from "./shown";
 
-/** The margins around the plot, in pixels. `note` is the height of a line of the notes below it. */
-const margin = { left: 58, right: 18, top: 46, bottom: 16, note: 17 } as const;
+/** The margins around the plot, in pixels. */
+const margin = { left: 58, right: 18, top: 46, bottom: 16, noteLineHeight: 17 } as const;
 
 export function layoutOf(plan: Plan): Layout {
   const scaledPlan = scalePlan(plan);
@@ -30,7 +30,7 @@ export function layoutOf(plan: Plan): Layout {
   const lines = linesOf(scaledPlan);
   const labelLayout = planLabels(scaledPlan, { arrows, marks, bars, walls, lines, bottom });
   const notes = notesOf(scaledPlan);
-  const height = bottom + margin.bottom + notes.length * margin.note + (notes.length > 0 ? 6 : 0);
+  const height = bottom + margin.bottom + notes.length * margin.noteLineHeight + (notes.length > 0 ? 6 : 0);
   const { title, description } = describe(plan);
   return {
     width: plan.width,

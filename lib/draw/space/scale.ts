@@ -47,36 +47,34 @@ export interface ScaleOptions {
   readonly cutQuiet: boolean;
 }
 
-/**
- * Heights in pixels: of a message of median latency (`delay`), per message in a crowded diagram (`message`), of a model
- * checker's step (`step`), and of an axis break (`quiet`). An idle period taller than `quietFrom` becomes a break.
- */
-const pixels = { delay: 36, message: 13, step: 36, quiet: 36, quietFrom: 100 } as const;
+/** Heights in pixels. A taller idle period becomes an axis break. */
+const pixels = { medianLatency: 36, crowdedMessage: 13, checkerStep: 36, axisBreak: 36, maxIdle: 100 } as const;
 
 /** Builds the scale that fits a run's events and messages. */
 export function scaleOf(options: ScaleOptions): Scale {
-  const pixelsPerUnit = options.time === "steps" ? pixels.step : naturalScale(options);
+  const pixelsPerUnit = options.time === "steps" ? pixels.checkerStep : naturalScale(options);
   const idlePeriods =
-    options.cutQuiet && options.time === "ms" ? findIdlePeriods(options, pixels.quietFrom / pixelsPerUnit) : [];
+    options.cutQuiet && options.time === "ms" ? findIdlePeriods(options, pixels.maxIdle / pixelsPerUnit) : [];
   const intervals = splitAtIdlePeriods(options.from, options.to, idlePeriods);
   const activeDuration = intervals.reduce((sum, piece) => sum + (piece.quiet ? 0 : piece.to - piece.from), 0);
-  const quietHeight = idlePeriods.length * pixels.quiet;
+  const quietHeight = idlePeriods.length * pixels.axisBreak;
   const minHeight = options.time === "steps" ? 0 : options.heightMin - quietHeight;
-  const heightForMessages = options.time === "ms" ? (options.messages ?? options.busy.length) * pixels.message : 0;
+  const heightForMessages =
+    options.time === "ms" ? (options.messages ?? options.busy.length) * pixels.crowdedMessage : 0;
   const preferredHeight = Math.max(activeDuration * pixelsPerUnit, heightForMessages);
   const activeHeight = Math.min(Math.max(preferredHeight, minHeight), options.heightMax - quietHeight);
   const factor = activeDuration > 0 ? Math.max(activeHeight, 40) / activeDuration : 0;
   return buildScale(intervals, options.top, factor);
 }
 
-/** Pixels per unit of time, such that a message of median latency descends by `pixels.delay`. */
+/** Pixels per unit of time, such that a message of median latency descends by `pixels.medianLatency`. */
 function naturalScale({ busy, from, to, heightMin }: ScaleOptions): number {
   const delays = busy
     .map(([sent, arrived]) => arrived - sent)
     .filter((delay) => delay > 0)
     .toSorted((a, b) => a - b);
   const medianDelay = delays[Math.floor(delays.length / 2)];
-  return medianDelay === undefined ? heightMin / Math.max(to - from, 1e-9) : pixels.delay / medianDelay;
+  return medianDelay === undefined ? heightMin / Math.max(to - from, 1e-9) : pixels.medianLatency / medianDelay;
 }
 
 function findIdlePeriods(
@@ -116,7 +114,7 @@ function buildScale(intervals: readonly Omit<Piece, "y1" | "y2">[], top: number,
   let y = top;
   const pieces = intervals.map((piece) => {
     const y1 = tenth(y);
-    y = y1 + (piece.quiet ? pixels.quiet : (piece.to - piece.from) * pixelsPerUnit);
+    y = y1 + (piece.quiet ? pixels.axisBreak : (piece.to - piece.from) * pixelsPerUnit);
     return { ...piece, y1, y2: tenth(y) };
   });
   return { pieces, height: tenth(y - top), y: (at) => yAtTime(pieces, at) };

@@ -40,15 +40,12 @@ export function operationText({ operation, result, returned }: Operation): strin
   return returned === undefined ? call : `${call} → ${formatCompactData(result ?? null, 24)}`;
 }
 
-/**
- * Arranges the operations at `visibleIndices` in rows. `wrong` has the indices of those in a violation, and `origins`
- * of those that only show where a value came from.
- */
+/** Arranges the operations at `visibleIndices` in rows. An origin only shows where a value came from. */
 export function rowsOf(
   history: readonly Operation[],
   visibleIndices: readonly number[],
-  wrong: ReadonlySet<number>,
-  origins: ReadonlySet<number>,
+  violationIndices: ReadonlySet<number>,
+  originIndices: ReadonlySet<number>,
   label: (operation: Operation) => string,
 ): TimelineRows {
   const clients = [...new Set(visibleIndices.map((index) => history[index]!.client))];
@@ -67,7 +64,12 @@ export function rowsOf(
       const freeRow = rowEnds.findIndex((end) => end <= operation.invoked);
       const row = freeRow < 0 ? rowEnds.length : freeRow;
       rowEnds[row] = operation.returned ?? Infinity;
-      bars.push({ ...barOf(operation, index, label), client, row: first + row, tone: toneOf(index, wrong, origins) });
+      bars.push({
+        ...barOf(operation, index, label),
+        client,
+        row: first + row,
+        tone: toneOf(index, violationIndices, originIndices),
+      });
     }
     spans.push({ first, count: rowEnds.length });
   }

@@ -269,10 +269,10 @@ function runCheck(check: Check, answer: Answer, setting: Setting, isCalled: () =
 const isLimitError = (error: unknown): boolean => error instanceof OutOfMemory || error instanceof TakesTooLong;
 
 /**
- * Converts a check's outcome into a plain-data result. `replay` is the code of the cell that replays its run.
+ * Converts a check's outcome into a plain-data result.
  * @param answerToDraw the answer, passed only if the run should be drawn
  */
-function resultOf(check: Check, outcome: Outcome, replay: string, answerToDraw?: Answer): CheckResult {
+function resultOf(check: Check, outcome: Outcome, replayCellCode: string, answerToDraw?: Answer): CheckResult {
   const { name, kind, points: maxPoints } = check;
   const { passed, message, coverage, run, calls, note, hint = check.hint, seed, keep, measures } = outcome;
   // Omit identical `expected` and `happened` texts, which would suggest that nothing is wrong.
@@ -292,7 +292,7 @@ function resultOf(check: Check, outcome: Outcome, replay: string, answerToDraw?:
     ...(outcome.evidence && { evidence: outcome.evidence }),
     ...(calls === undefined || calls.length === 0 ? {} : { calls }),
     ...(note === undefined ? {} : { note }),
-    ...(run === undefined || passed ? {} : { replay }),
+    ...(run === undefined || passed ? {} : { replay: replayCellCode }),
     ...(hint === undefined || passed ? {} : { hint }),
     ...(check.stage === undefined ? {} : { stage: check.stage }),
     ...(seed === undefined ? {} : { seed }),

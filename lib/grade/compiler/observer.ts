@@ -148,10 +148,10 @@ function makeObserver(hits: Hits, format: (value: unknown) => string, origins: R
       }
     });
   return {
-    /** The coverage counter: records that a statement or condition ran. `site` is its index in the file. */
-    ran(file: number, site: number, outcome?: 0 | 1): void {
-      hits.add(file, site, outcome);
-      if (outcome === undefined) origins.ran(site);
+    /** The coverage counter: records that a statement or condition ran. */
+    ran(file: number, siteIndex: number, outcome?: 0 | 1): void {
+      hits.add(file, siteIndex, outcome);
+      if (outcome === undefined) origins.ran(siteIndex);
     },
     /** `push` and `pop` are called when a function begins and ends, to track the call stack. */
     push: origins.push,

@@ -44,8 +44,8 @@ export function withCallStack(typescript: Compiler, code: string, observer: stri
 
 /** Creates the origin tracker. Embedded in the compiled answer as source text, so it must be self-contained. */
 export function makeOrigins() {
-  // `left` is a budget in characters of JSON: tracking stops in a long loop over a large state.
-  const counters = { site: -1, effects: 0, left: 50_000_000 };
+  // The budget stops tracking in a long loop over a large state.
+  const counters = { site: -1, effects: 0, jsonCharactersLeft: 50_000_000 };
   const newTracking = (probe?: Probe) => ({
     probe,
     ...counters,
@@ -67,14 +67,14 @@ export function makeOrigins() {
       if (isListChange && !oldText.includes(items)) tracking.origins[`${key}+`] ??= origin;
       if (isListChange && oldText.startsWith(items, 1)) tracking.origins[`${key}-`] ??= origin;
       tracking.texts.set(key, text);
-      tracking.left -= text.length + 200;
+      tracking.jsonCharactersLeft -= text.length + 200;
     }
   };
   /** Attributes new changes and effects to the current site. @returns whether tracking is active */
   const recordChanges = (): boolean => {
-    if (tracking.probe === undefined || isProbing || tracking.left < 0) return false;
+    if (tracking.probe === undefined || isProbing || tracking.jsonCharactersLeft < 0) return false;
     isProbing = true;
-    const origin = [tracking.site, tracking.callers.at(-1) ?? -1, -tracking.left] as const;
+    const origin = [tracking.site, tracking.callers.at(-1) ?? -1, -tracking.jsonCharactersLeft] as const;
     try {
       const { effects, state, view } = tracking.probe();
       while (tracking.effects < effects) tracking.origins[`effect ${tracking.effects++}`] = origin;
@@ -83,7 +83,7 @@ export function makeOrigins() {
     } catch {
       // In the middle of a step, a state need not be plain data.
     }
-    tracking.left -= 200;
+    tracking.jsonCharactersLeft -= 200;
     isProbing = false;
     return true;
   };

@@ -45,8 +45,8 @@ export interface Auditor<Request> {
   invoked(operation: RequestOperation<Request>): void;
   /** Checks a reply, and returns the violation if the reply is wrong. */
   answered(operation: RequestOperation<Request>): AuditViolation | undefined;
-  /** The liveness condition that is still unmet after the faults have ended; `recent` are the operations since then. */
-  missing(recent: readonly RequestOperation<Request>[]): AuditViolation | undefined;
+  /** The liveness condition that is still unmet after the faults have ended. */
+  missing(operationsSinceFaults: readonly RequestOperation<Request>[]): AuditViolation | undefined;
 }
 
 /** A metric of a run. Lower is better, and `par` is the highest value that passes. */

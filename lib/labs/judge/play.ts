@@ -62,7 +62,7 @@ export interface JudgedRun extends PreparedRun {
   readonly finding: Finding | undefined;
   readonly scores: readonly LabScore[];
   /** False if the scene's script never got the servers into the situation that it aims for. */
-  readonly hasReached: boolean;
+  readonly reachedSituation: boolean;
   /** When the goal was reached, if the run then went on. */
   readonly goalAtMs?: Millis | undefined;
 }
@@ -203,8 +203,8 @@ function judgeRun(preparedRun: PreparedRun, settings: SimulationSettings): Judge
   const isBacklog = problem?.kind === "flood" && preparedRun.longFault !== undefined;
   const finding: Finding | undefined = isBacklog ? { ...problem, kind: "undecided" } : problem;
   const scores = (finding || goalAtMs !== undefined ? undefined : preparedRun.scene.scores?.(run)) ?? [];
-  const hasReached = script?.hasReached ?? true;
-  return { ...preparedRun, run, finding: finding ?? checkScores(scores), scores, hasReached, goalAtMs };
+  const reachedSituation = script?.hasReached ?? true;
+  return { ...preparedRun, run, finding: finding ?? checkScores(scores), scores, reachedSituation, goalAtMs };
 }
 
 function simulateScene(preparedRun: PreparedRun, settings: SimulationSettings): readonly [Run, Observations] {

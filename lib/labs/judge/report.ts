@@ -107,9 +107,11 @@ export function failureWithStoryboard(
     subject: about === undefined ? "" : `${typeof about === "number" ? "the value " : ""}${briefData(about, 60)}`,
   };
   const frames = new Frames(traced.trace, steps, story, shouldShowTimes(replay));
-  // `replay.moves` is the length of the shrunk schedule, and `replay.cut` has the links that stay cut after it.
-  const cutsAt = cutsOf(traced.trace, clients, { afterStep: replay.moves ?? 0, links: replay.cut ?? [] });
-  const { moves: needed, isQuiet = false } = replay;
+  const cutsAt = cutsOf(traced.trace, clients, {
+    afterStep: replay.shrunkMoveCount ?? 0,
+    links: replay.linksLeftCut ?? [],
+  });
+  const { shrunkMoveCount: needed, isQuiet = false } = replay;
   const storyboard = storyboardOf({ steps, story, frames, cutsAt, clients, kind, about, needed, isQuiet });
   const size = replay.size ?? storyboard.steps;
   const run = {
@@ -174,7 +176,7 @@ function formatRun(allSteps: readonly RunStep[], frames: Frames): readonly strin
  * Whether the steps' times should be shown. Except in a stall, shrinking gives the steps new times but keeps the nodes'
  * clock readings. Side by side, the two would look like a clock fault, so only the readings are shown.
  */
-function shouldShowTimes({ traced: { trace }, moves, finding }: ReplayedFailure): boolean {
-  const isRetimed = moves !== undefined && finding.kind !== "stall";
+function shouldShowTimes({ traced: { trace }, shrunkMoveCount, finding }: ReplayedFailure): boolean {
+  const isRetimed = shrunkMoveCount !== undefined && finding.kind !== "stall";
   return trace.time === "ms" && !(isRetimed && trace.events.some((event) => "clockMs" in event));
 }

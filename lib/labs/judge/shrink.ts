@@ -165,10 +165,9 @@ export interface ReplayedFailure {
   readonly finding: Finding;
   /** The number of events; for a stall, only those before the faults end. */
   readonly size?: number;
-  /** The number of moves in the shrunk schedule. */
-  readonly moves?: number;
+  readonly shrunkMoveCount?: number;
   /** The links that stay cut after the schedule's last move. */
-  readonly cut?: Links;
+  readonly linksLeftCut?: Links;
   /** Whether the run ended because no event was left, so that nothing repeats. */
   readonly isQuiet?: boolean;
 }
@@ -211,8 +210,8 @@ function replayOf(
       traced: run,
       finding,
       size,
-      moves: failure.schedule.moves.length,
-      cut: failure.schedule.calm?.cut ?? [],
+      shrunkMoveCount: failure.schedule.moves.length,
+      linksLeftCut: failure.schedule.calm?.cut ?? [],
     }
   );
 }

@@ -101,8 +101,7 @@ export function judgeStage(plan: StagePlan, createSystem: LabSystems, options: S
     if (judgedRun.finding?.kind === "undecided") undecidedRuns.set(judgedRun.trial, judgedRun);
     else if (judgedRun.finding) return reportFailure(judgedRun, options.shrink !== false, plan.seeds.step);
     else passedTrials.push(judgedRun.trial);
-    // `hasReached`: the run got into the situation that its trial tests.
-    if (judgedRun.hasReached) reachedTrials.add(judgedRun.trial);
+    if (judgedRun.reachedSituation) reachedTrials.add(judgedRun.trial);
     if (judgedRun.scores.length > 0) ({ scores } = judgedRun);
     options.onProgress?.(done + 1, seeds.length);
   }

@@ -57,9 +57,9 @@ export class Director implements LabScript {
   isDone = false;
   /** Whether the run reached the situation that the script aims for. */
   hasReached = false;
-  /** The active faults that drop (`cuts`) or delay (`holds`) messages, by link: `A->B`. */
-  private readonly cuts = new Map<string, CutFault>();
-  private readonly holds = new Map<string, HoldFault>();
+  /** The active faults. A link is written `A->B`. */
+  private readonly cutsByLink = new Map<string, CutFault>();
+  private readonly holdsByLink = new Map<string, HoldFault>();
   /** The fault that keeps each crashed server down. Ending it restarts the server. */
   private readonly crashes = new Map<NodeId, CrashFault>();
   /** The backlog's batches that are still held back. Each maps a server to the fault that holds its requests. */
@@ -242,21 +242,21 @@ export class Director implements LabScript {
 
   /** Drops messages on these links, in this direction only, until `heal`. */
   cut(from: Nodes, to: Nodes): void {
-    this.beginLinkFaults(this.cuts, from, to, cutLinks);
+    this.beginLinkFaults(this.cutsByLink, from, to, cutLinks);
   }
 
   heal(from: Nodes, to: Nodes): void {
-    this.endLinkFaults(this.cuts, from, to);
+    this.endLinkFaults(this.cutsByLink, from, to);
   }
 
   /** Delays messages on these links until `release`. Cutting a link does not drop the messages already held. */
   hold(from: Nodes, to: Nodes): void {
-    this.beginLinkFaults(this.holds, from, to, holdLinks);
+    this.beginLinkFaults(this.holdsByLink, from, to, holdLinks);
   }
 
   /** Ends a `hold`, so that the delayed messages arrive. */
   release(from: Nodes, to: Nodes): void {
-    this.endLinkFaults(this.holds, from, to);
+    this.endLinkFaults(this.holdsByLink, from, to);
   }
 
   /** Changes how these links behave, for a time. */

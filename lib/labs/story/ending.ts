@@ -16,8 +16,8 @@ const maxStates = 3;
 
 /** A group of steps in which one node receives and sends the same kinds of messages. */
 interface RepeatedStep {
-  readonly first: RunStep;
-  readonly last: RunStep;
+  readonly firstOccurrence: RunStep;
+  readonly lastOccurrence: RunStep;
   /** The number of steps in the group. */
   readonly times: number;
 }
@@ -33,19 +33,30 @@ export function repeatsOf(
   lastProgress: number | undefined,
   nodes: readonly NodeId[],
 ): readonly RepeatedStep[] {
-  // `sentIn` is the step that sent the message. Senders are told apart only if they are servers.
+  // Senders are told apart only if they are servers.
   const isFromServer = ({ sentIn }: RunStep): boolean => sentIn?.isAtServer === true;
   const keyOf = (step: RunStep): string => `${step.node} ${isFromServer(step) ? step.from : ""} ${signatureOf(step)}`;
   const relevanceOf = ({ node, from = "" }: RunStep): number =>
     Number(nodes.includes(node)) + Number(nodes.includes(from));
   const repeats = groupSteps(steps.filter(isServerStep), keyOf, [lastProgress ?? 0, steps.at(-1)?.number ?? 0])
     .filter((group) => group.repeats)
-    .map((group) => ({ first: group.steps[0]!, last: group.steps.at(-1)!, times: group.steps.length }))
-    .toSorted((repeat, other) => relevanceOf(other.last) - relevanceOf(repeat.last) || other.times - repeat.times)
+    .map((group) => ({
+      firstOccurrence: group.steps[0]!,
+      lastOccurrence: group.steps.at(-1)!,
+      times: group.steps.length,
+    }))
+    .toSorted(
+      (repeat, other) =>
+        relevanceOf(other.lastOccurrence) - relevanceOf(repeat.lastOccurrence) || other.times - repeat.times,
+    )
     .filter(
-      ({ last }, index, all) => all.findIndex((other) => signatureOf(other.last) === signatureOf(last)) === index,
+      ({ lastOccurrence }, index, all) =>
+        all.findIndex((other) => signatureOf(other.lastOccurrence) === signatureOf(lastOccurrence)) === index,
     );
-  return repeats.slice(0, repeats.some(({ last }) => isFromServer(last)) ? maxRepeats.all : maxRepeats.polling);
+  return repeats.slice(
+    0,
+    repeats.some(({ lastOccurrence }) => isFromServer(lastOccurrence)) ? maxRepeats.all : maxRepeats.polling,
+  );
 }
 
 /**
@@ -54,7 +65,7 @@ export function repeatsOf(
  */
 export function originsOfRepeats(steps: readonly RunStep[], repeats: readonly RepeatedStep[]): ReadonlySet<RunStep> {
   const halfway = steps.at(-1)!.number / 2;
-  const lastPeerChanges = repeats.flatMap(({ last: { node, from = "", after } }) =>
+  const lastPeerChanges = repeats.flatMap(({ lastOccurrence: { node, from = "", after } }) =>
     Object.keys(fieldsOf(after)).flatMap((field) => {
       const valueIn = (state: Data): Data | undefined => fieldsOf(fieldsOf(state)[field] ?? null)[from];
       if (valueIn(after) === undefined) return [];
@@ -62,7 +73,7 @@ export function originsOfRepeats(steps: readonly RunStep[], repeats: readonly Re
     }),
   );
   return new Set([
-    ...repeats.slice(0, 2).map(({ first }) => first),
+    ...repeats.slice(0, 2).map(({ firstOccurrence }) => firstOccurrence),
     ...lastPeerChanges.filter(({ number }) => number > 0 && number < halfway),
   ]);
 }
@@ -76,10 +87,14 @@ export function endingOf(
 ): StoryEnding {
   const serverSteps = steps.filter(isServerStep);
   const repeats = repeatedSteps
-    .toSorted((repeat, other) => repeat.last.number - other.last.number)
-    .map(({ last, times }) => ({ ...frames.of(last, [], "repeating"), times }));
+    .toSorted((repeat, other) => repeat.lastOccurrence.number - other.lastOccurrence.number)
+    .map(({ lastOccurrence, times }) => ({ ...frames.of(lastOccurrence, [], "repeating"), times }));
   const states = [
-    ...new Set([...nodes, ...repeatedSteps.map(({ last }) => last.node), ...serverSteps.map(({ node }) => node)]),
+    ...new Set([
+      ...nodes,
+      ...repeatedSteps.map(({ lastOccurrence }) => lastOccurrence.node),
+      ...serverSteps.map(({ node }) => node),
+    ]),
   ].flatMap((node) => {
     const nodeSteps = serverSteps.filter((step) => step.node === node);
     return nodeSteps.length === 0 ? [] : { node, text: describeFinalState(nodeSteps) };

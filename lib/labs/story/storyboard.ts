@@ -112,8 +112,7 @@ export function storyboardOf(source: StorySource): Storyboard {
     });
   const columns = (story.columns ?? []).map(({ cell: _cell, ...column }) => column);
   const end = hasEnding && endingOf(steps, repeats, story.nodes ?? [], frames);
-  // `last` is a repeating step's last occurrence, and `sentIn` the step that sent its message.
-  const serverMessageCount = repeats.filter(({ last }) => last.sentIn?.isAtServer === true).length;
+  const serverMessageCount = repeats.filter(({ lastOccurrence }) => lastOccurrence.sentIn?.isAtServer === true).length;
   const chosenFrames = fitFrames(
     candidates,
     columns,

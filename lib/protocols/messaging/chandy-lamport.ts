@@ -9,8 +9,8 @@
  * the link's.
  *
  * The picture may show a state in which the system never was, but could have been: the same events in another order,
- * with no effect before its cause, lead through it. So what is true for good once it is true (an end, a deadlock, a
- * sum) and is true in the picture, is true now.
+ * with no effect before its cause, lead through it. So a *stable property* (termination, a deadlock, a sum), which
+ * never turns false again, holds now if it holds in the picture.
  *
  * Source: Chandy and Lamport, "Distributed snapshots: determining global states of distributed systems", TOCS 3(1),
  * 1985, section 3 (the two marker rules) and section 4 (what the picture means). Simplified: everybody has a link to

@@ -212,9 +212,9 @@ export class SaveFile {
   }
 }
 
-/** Encodes a record for the byte `offset` in the file. `confirmed` is how many of the file's bytes are durable. */
-function encodeJsonRecord(content: unknown, confirmed: number, offset: number): Uint8Array {
-  return encodeRecord({ body: Buffer.from(JSON.stringify(content)), confirmed }, offset);
+/** Encodes a record for the byte `offset` in the file. */
+function encodeJsonRecord(content: unknown, durableBytes: number, offset: number): Uint8Array {
+  return encodeRecord({ body: Buffer.from(JSON.stringify(content)), confirmed: durableBytes }, offset);
 }
 
 function withDefaults(partialOptions: SaveFileOptions): Required<SaveFileOptions> {

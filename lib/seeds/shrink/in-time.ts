@@ -69,19 +69,19 @@ export function failsInTime(
   return referee.judge(trial, Infinity) !== undefined;
 }
 
-/** The earliest time at which the move's message can arrive or its timer fire. `times` is by move number. */
-function earliestMs(trial: Trial, line: TranscriptLine, times: readonly Millis[], timing: Timing): Millis {
+/** The earliest time at which the move's message can arrive or its timer fire. */
+function earliestMs(trial: Trial, line: TranscriptLine, timesByMove: readonly Millis[], timing: Timing): Millis {
   const { move } = line;
   const { replay } = trial;
   if (move.kind === "deliver") {
     const sent = trial.messageOf(line, move, "skip");
-    return sent ? times[sent.sentAt]! + timing.latencyOf(move.from, move.to)[0] : 0;
+    return sent ? timesByMove[sent.sentAt]! + timing.latencyOf(move.from, move.to)[0] : 0;
   }
   const pendingTimer = move.kind === "timer" ? replay.setTimersOf(move.node).get(move.timer) : undefined;
   const timeout = move.kind === "wake" ? replay.timeoutOf(move.node) : undefined;
   return pendingTimer
-    ? times[pendingTimer.since]! + pendingTimer.range[0]
+    ? timesByMove[pendingTimer.since]! + pendingTimer.range[0]
     : timeout
-      ? times[timeout.since]! + timeout.ms
+      ? timesByMove[timeout.since]! + timeout.ms
       : 0;
 }

@@ -46,13 +46,13 @@ const calmSeeds = [1, 2, 3, 4, 5, 6];
 export function stallAfter(
   { participants, stall, network }: StallSetting,
   start: Beginning,
-  lines: readonly TranscriptLine[],
+  recordedMoves: readonly TranscriptLine[],
   calm: Calm,
   budget: ShrinkBudget,
 ): Stall | undefined {
   // A `Trial` replays moves; here without timing constraints (`untimed`).
   const trial = new Trial(untimed(participants), start);
-  const stalled = lines.every((line) => trial.follow(line)) ? playCalm(trial, calm, stall, network) : undefined;
+  const stalled = recordedMoves.every((move) => trial.follow(move)) ? playCalm(trial, calm, stall, network) : undefined;
   // The budget counts moves, and so does a replay's `now`.
   budget.played += trial.replay.now;
   return stalled && { ...stalled, start, lines: trial.lines(), fromMs: calm.fromMs, calm };
@@ -76,9 +76,10 @@ export function shrinkStall(
   for (const seed of calmSeeds) {
     reproducedStall ??= stallAfter(setting, start, lines, { ...calm, seed }, budget);
   }
-  // The original still counts if it ran out of events (`quiet`), or lasted until the deadline.
-  if (!reproducedStall)
-    return run.why === "quiet" || run.endedAtMs >= fromMs + setting.stall.withinMs ? originalStall : undefined;
+  if (!reproducedStall) {
+    const isOutOfEvents = run.why === "quiet";
+    return isOutOfEvents || run.endedAtMs >= fromMs + setting.stall.withinMs ? originalStall : undefined;
+  }
   const clients = setting.stall.until ? [] : [...new Set(run.history.map(({ client }) => client))];
   const participants = respectsTiming ? setting.participants : untimed(setting.participants);
   // Every attempt that stalls plays the whole calm, which is expensive. So shrink with a shorter calm first, and then
@@ -107,9 +108,11 @@ function minimiseStall(
       if (!budget.isSpent) best = stallAfter(setting, best.start, best.lines, simplify(best.calm!), budget) ?? best;
     }
     const calm: Calm = best.calm!;
-    const wrongOf = (trial: Trial): ReplayFailure | undefined => playCalm(trial, calm, stall, network) && noProgress;
-    // `wrongOf` gives a candidate's failure. With at most 16 moves, pairs and ranges of moves are removed too.
-    const { lines } = new Shrinker(participants, { ...best, wrong: noProgress }, budget, { wrongOf }).shrink(16);
+    const failureOf = (trial: Trial): ReplayFailure | undefined => playCalm(trial, calm, stall, network) && noProgress;
+    // With at most 16 moves, pairs and ranges of moves are removed too.
+    const { lines } = new Shrinker(participants, { ...best, wrong: noProgress }, budget, { wrongOf: failureOf }).shrink(
+      16,
+    );
     if (lines !== best.lines) best = stallAfter(setting, best.start, lines, calm, budget) ?? best;
   }
   return best;

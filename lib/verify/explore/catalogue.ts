@@ -186,11 +186,11 @@ class Histories {
     return { entries, time };
   }
 
-  /** The history with its node names permuted, for symmetry reduction. `nodeOf` gives a client's new index. */
-  renamed(history: number, nodeOf: (node: number) => number, rename: (data: Data) => Data): number {
+  /** The history with its node names permuted, for symmetry reduction. */
+  renamed(history: number, newIndexOf: (node: number) => number, rename: (data: Data) => Data): number {
     const { entries, time } = this.histories[history]!;
     const renamed = entries.map((entry) => {
-      const node = nodeOf(entry.node);
+      const node = newIndexOf(entry.node);
       const { result, ...rest } = entry;
       const copy: HistoryEntry = { ...rest, node, client: this.nodes[node]!, operation: rename(entry.operation) };
       return result === undefined ? copy : { ...copy, result: rename(result) };

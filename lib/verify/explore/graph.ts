@@ -46,10 +46,10 @@ export class Graph {
     this.targets.push(byFault ? ~target : target);
   }
 
-  /** Ends the list of edges from `state`. `complete` is false if some steps were not taken. */
-  end(state: number, complete: boolean): void {
+  /** Ends the list of edges from `state`. */
+  end(state: number, tookAllSteps: boolean): void {
     this.edgeEnds.put(state, this.targets.size);
-    if (complete) this.flags.put(state, this.flags.at(state) & ~incompleteFlag);
+    if (tookAllSteps) this.flags.put(state, this.flags.at(state) & ~incompleteFlag);
   }
 
   /**

@@ -110,7 +110,7 @@ export class NodeMoves {
       this.add(reaction, emptyInbox, [], { kind: "restart", outcome }, moves);
       if (outcome.effectsKept !== undefined || !outcome.effects.some(outlastsCrash)) continue;
       // Add a crash before the first effect explicitly, since there is no earlier state in which the node could crash.
-      const immediateCrash = { slot: initialSlot, effects: noEffects, outcome: { ...outcome, effectsKept: 0 } };
+      const immediateCrash = { slotAfter: initialSlot, effects: noEffects, outcome: { ...outcome, effectsKept: 0 } };
       this.add(immediateCrash, emptyInbox, [], { kind: "restart", outcome: immediateCrash.outcome }, moves);
     }
     return moves;
@@ -246,16 +246,16 @@ export class NodeMoves {
     return { cell: after, effects: noEffects, cost, action: { kind: "crash", savedLost } };
   }
 
-  /** Adds the move for a reaction. `inbox` is the node's inbox afterwards. */
+  /** Adds the move for a reaction. */
   private add(
-    { slot, effects, outcome }: Reaction,
-    inbox: number,
+    { slotAfter, effects, outcome }: Reaction,
+    inboxAfter: number,
     faults: readonly BoundedEvent[],
     action: Action,
     moves: Move[],
   ): void {
     const cost = this.cost(outcome.effectsKept === undefined ? faults : [...faults, ...crashFaults(outcome)]);
-    if (cost !== refused) moves.push({ cell: this.cells.cell(slot, inbox), effects, cost, action });
+    if (cost !== refused) moves.push({ cell: this.cells.cell(slotAfter, inboxAfter), effects, cost, action });
   }
 
   /** The id of the charge for these faults, or `refused` if the budget does not allow them. */
@@ -264,9 +264,9 @@ export class NodeMoves {
   }
 }
 
-/** One result of a handler call. `slot` is the id of the node's slot afterwards. */
+/** One result of a handler call. */
 interface Reaction {
-  readonly slot: number;
+  readonly slotAfter: number;
   /** The interned id of the handler's sends and history events. */
   readonly effects: number;
   readonly outcome: Outcome;
@@ -351,10 +351,10 @@ class Reactions {
         { ...outcome, effectsKept },
         effectsBeforeCrash,
       );
-      const parts = this.cells.parts(crashed.slot);
+      const parts = this.cells.parts(crashed.slotAfter);
       if (!budgets.allows("lostSaves", this.node) || parts.saved === nullId) return [crashed];
-      const slot = this.cells.slot({ ...parts, saved: nullId });
-      return [crashed, { ...crashed, slot, outcome: { ...crashed.outcome, savedLost: true } }];
+      const slotAfter = this.cells.slot({ ...parts, saved: nullId });
+      return [crashed, { ...crashed, slotAfter, outcome: { ...crashed.outcome, savedLost: true } }];
     });
   }
 
@@ -364,7 +364,7 @@ class Reactions {
     const saved = save?.kind === "save" ? catalogue.values.intern(save.saved) : slot.saved;
     const timers = slot.state === down ? catalogue.timers.none : catalogue.timers.after(slot.timers, effects);
     return {
-      slot: cells.slot({ state: slot.state, saved, timers }),
+      slotAfter: cells.slot({ state: slot.state, saved, timers }),
       effects: catalogue.bundle(call, effects),
       outcome,
     };

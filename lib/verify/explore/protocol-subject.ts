@@ -58,8 +58,8 @@ export class ProtocolSubject extends Subject {
   /** Whether messages to a node that has crashed and cannot restart must be discarded. */
   private readonly discardsUndeliverable: boolean;
   private readonly synchronous: boolean;
-  /** The move that led to the current row: its node, index, pool offset (`at`), previous cell, and timer if any. */
-  private readonly currentMove = { node: 0, move: 0, at: 0, cell: 0, timer: "" };
+  /** The move that led to the current row: its node, index, pool offset, previous cell, and timer if any. */
+  private readonly currentMove = { node: 0, move: 0, poolOffset: 0, cell: 0, timer: "" };
   /** The outcome of each node's boot, while initial states are generated. */
   private currentBoots: readonly Move[] = [];
   /** For each initial state, the combinations of boots that lead to it, by their index. */
@@ -100,9 +100,8 @@ export class ProtocolSubject extends Subject {
     return remarkOnUnreachedGuards(this.setting.knockedOut, this.guards, isComplete);
   }
 
-  readonly remarks = (isComplete: boolean): readonly string[] => {
+  readonly remarks = (exploredAllStates: boolean): readonly string[] => {
     const { protocols, members, properties, faults } = this.setting;
-    // Remarks are warnings for the user. `isComplete` means that all states were explored.
     const { remarks, hasReacted, hasChanged } = this.catalogue.handlers;
     const hasProperties = properties.length > 0;
     const allRemarks = [
@@ -110,7 +109,7 @@ export class ProtocolSubject extends Subject {
       ...remarks,
       ...remarksOnProperties(properties),
     ];
-    if (!isComplete) return allRemarks;
+    if (!exploredAllStates) return allRemarks;
     if (hasReacted && !hasChanged && allRemarks.length === 0) allRemarks.push(noStateChangeRemark);
     const coverage = {
       hasActivity: hasReacted,
@@ -228,7 +227,7 @@ export class ProtocolSubject extends Subject {
    */
   override asleep(): number {
     if (this.synchronous || this.currentBoots.length > 0) return 0;
-    const { node, at: offset } = this.currentMove;
+    const { node, poolOffset: offset } = this.currentMove;
     const pool = this.nodes[node]!.pool.raw;
     if (pool[offset + 2] !== noCost || pool[offset + 3] === 1) return 0;
     if (this.catalogue.bundles[pool[offset + 1]!]!.events.length > 0) return 0;
@@ -259,7 +258,7 @@ export class ProtocolSubject extends Subject {
     let changed = false;
     for (let move = 0, offset = start + 2; move < count; move++, offset += moveWidth) {
       currentMove.move = move;
-      currentMove.at = offset;
+      currentMove.poolOffset = offset;
       if (!this.apply(pool[offset]!, pool[offset + 1]!, pool[offset + 2]!)) continue;
       const after = visitor.arrive(pool[offset + 3] === 1);
       states.restore();

@@ -73,8 +73,8 @@ export abstract class Subject {
     return undefined;
   }
 
-  /** Warnings that weaken the verdicts. `isComplete` says whether all states were explored. */
-  abstract readonly remarks: (isComplete: boolean) => readonly string[];
+  /** Warnings that weaken the verdicts. */
+  abstract readonly remarks: (exploredAllStates: boolean) => readonly string[];
 
   /**
    * Builds the counterexample that visits the states of `path` or, with symmetry reduction, permutations of them.

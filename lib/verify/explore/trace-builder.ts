@@ -42,25 +42,31 @@ export class TraceBuilder {
     return this.subject.setting.nodes[node]!;
   }
 
-  /** Adds the events of one action. `at` is the number of its step. */
-  add({ node, action }: NodeAction, at: number): void {
+  /** Adds the events of one action. */
+  add({ node, action }: NodeAction, stepNumber: number): void {
     const name = this.nameOf(node);
     switch (action.kind) {
       case "restart": {
         const saved = this.savedData.get(node) ?? null;
-        this.events.push({ kind: "start", node: name, at, saved, ...outcomeFields(action.outcome) });
-        return this.addOutcome(node, action.outcome, at);
+        this.events.push({ kind: "start", node: name, at: stepNumber, saved, ...outcomeFields(action.outcome) });
+        return this.addOutcome(node, action.outcome, stepNumber);
       }
       case "timer":
-        this.events.push({ kind: "timer", node: name, at, timer: action.timer, ...outcomeFields(action.outcome) });
-        return this.addOutcome(node, action.outcome, at);
+        this.events.push({
+          kind: "timer",
+          node: name,
+          at: stepNumber,
+          timer: action.timer,
+          ...outcomeFields(action.outcome),
+        });
+        return this.addOutcome(node, action.outcome, stepNumber);
       case "deliver":
-        return this.deliver(node, action.message, action.stays, action.outcome, at);
+        return this.deliver(node, action.message, action.stays, action.outcome, stepNumber);
       case "crash":
-        return this.crash(node, action.savedLost, at);
+        return this.crash(node, action.savedLost, stepNumber);
       case "drop":
       case "down":
-        return this.lose(node, action.message, action.kind, at);
+        return this.lose(node, action.message, action.kind, stepNumber);
     }
   }
 

@@ -31,10 +31,10 @@ import { Witness } from "./witness";
 
 export type { Limits, Outcome, Problem, Watch } from "./problem";
 
-/** Searches for a linearization. `watch` is called before each event. */
-export function searchForward(problem: Problem, limits: Limits, watch?: Watch): Outcome {
+/** Searches for a linearization. */
+export function searchForward(problem: Problem, limits: Limits, beforeEachEvent?: Watch): Outcome {
   for (;;) {
-    const outcome = new ForwardSearch(problem, limits).run(watch);
+    const outcome = new ForwardSearch(problem, limits).run(beforeEachEvent);
     // An operation that was assumed to be read-only has changed the state, so the search starts again.
     if (outcome.found !== "a mistake") return outcome;
   }

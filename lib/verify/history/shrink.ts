@@ -66,7 +66,7 @@ export function shrinkViolation(problem: Problem, stuckAt: number, limits: Limit
     findConflictFromPriorStates(context, windowStarts, possibleStates);
   const last = problem.codes[stuckAt]! >>> 1;
   const sortKeyOf = (operation: number): number => (operation === last ? Infinity : eventIndices.returned[operation]!);
-  const conflict = [...smallestConflict.strict].toSorted((a, b) => sortKeyOf(a) - sortKeyOf(b));
+  const conflict = [...smallestConflict.operations].toSorted((a, b) => sortKeyOf(a) - sortKeyOf(b));
   const { window, priorStates } = smallestConflict;
   const origins = priorStates ? [] : originsOf(context, conflict);
   return { conflict, origins, window, ...(priorStates ? { given: priorStates } : {}) };
@@ -93,9 +93,9 @@ function windowEndOf({ codes, after }: Problem, { returned }: EventIndices, stuc
   return end;
 }
 
-/** The operations (`strict`) that make a window fail, and its `priorStates` if the failure depends on them. */
+/** The operations that make a window fail, and its `priorStates` if the failure depends on them. */
 interface Conflict {
-  readonly strict: ReadonlySet<number>;
+  readonly operations: ReadonlySet<number>;
   readonly window: Window;
   readonly priorStates?: readonly number[];
 }
@@ -127,7 +127,7 @@ function findSelfContainedConflict(
     const window = new Window(problem, eventIndices, from, end, [...new Set([...priorStates, ...extraStates])]);
     const strict = new Set(window.within);
     if (window.fails(strict, limits.width, attemptBudget(limits)))
-      return { strict: relaxOperations(window, strict, limits), window };
+      return { operations: relaxOperations(window, strict, limits), window };
   }
   return undefined;
 }
@@ -139,7 +139,7 @@ function findPrefixConflict({ problem, stuckAt, end, limits }: ShrinkContext): C
   const last = problem.codes[stuckAt]! >>> 1;
   const prefixWindow = new Window(prefix, eventIndicesOf(prefix), 0, end, problem.starts);
   if (prefixWindow.fails(new Set([last]), limits.width, subBudget(0.5, prefixLimits.effort)))
-    return { strict: new Set([last]), window: prefixWindow };
+    return { operations: new Set([last]), window: prefixWindow };
   const codes = withoutOtherValues(prefix, stuckAt, prefixLimits);
   if (codes.length > maxPrefixEvents) return undefined;
   const window = new Window(
@@ -152,7 +152,7 @@ function findPrefixConflict({ problem, stuckAt, end, limits }: ShrinkContext): C
   const operations = new Set(window.within);
   if (!window.fails(operations, limits.width, prefixLimits.effort)) return undefined;
   const strict = relaxOperations(window, operations, prefixLimits);
-  return strict.size <= maxConflictSize ? { strict, window } : undefined;
+  return strict.size <= maxConflictSize ? { operations: strict, window } : undefined;
 }
 
 /** The step budget of `findPrefixConflict`. If it runs out, the violation is explained by the object's prior state. */
@@ -176,10 +176,10 @@ function findConflictFromPriorStates(
     const window = new Window(problem, eventIndices, from, end, priorStates);
     const strict = new Set(window.within);
     if (!window.fails(strict, limits.width, attemptBudget(limits))) continue;
-    return { strict: relaxOperations(window, strict, limits), window, priorStates };
+    return { operations: relaxOperations(window, strict, limits), window, priorStates };
   }
   const window = new Window(problem, eventIndices, 0, end, problem.starts);
-  return { strict: relaxOperations(window, new Set(window.within), limits), window };
+  return { operations: relaxOperations(window, new Set(window.within), limits), window };
 }
 
 /** The states that were possible before an event; undefined where that cannot be found out. */

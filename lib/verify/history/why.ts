@@ -15,19 +15,19 @@ import { isRegister } from "./register";
 import { atTime, describeWithModel, fromTo, formatReportValue } from "./sentences";
 import type { ViolationContext } from "./possible-results";
 
-/** Explains a violation. `width` is the beam width of the search for results that would have been valid. */
-export function whyWrong(context: ViolationContext, width: number): string {
+/** Explains a violation, with a search for results that would have been valid. */
+export function whyWrong(context: ViolationContext, beamWidth: number): string {
   const conflict = context.wrong.conflict.map((operation) => context.history[context.part.indices[operation]!]!);
   const last = conflict.at(-1)!;
   const description = `${last.client} ${describeWithModel(context.model, last)}${atTime(last.returned!, context.unit)}`;
   if (context.wrong.given)
-    return `${description}, ${explainByPriorStates(context, conflict.slice(0, -1))}${describePossibleResults(context, width)}`;
+    return `${description}, ${explainByPriorStates(context, conflict.slice(0, -1))}${describePossibleResults(context, beamWidth)}`;
   if (conflict.length === 1) return `${description}, ${explainUncausedResult(context, last)}`;
   if (conflict.length === 2) {
     const staleReason = explainStaleRead(context, conflict[0]!, last);
     if (staleReason !== undefined) return `${description}, ${staleReason}`;
   }
-  return `${description}, ${explainConflict(context, conflict.slice(0, -1))}${describePossibleResults(context, width)}`;
+  return `${description}, ${explainConflict(context, conflict.slice(0, -1))}${describePossibleResults(context, beamWidth)}`;
 }
 
 /** Explains a read that shows a repeated append: the sentence, and the history indices of both operations. */

@@ -70,17 +70,20 @@ export class Window {
   }
 
   /**
-   * Searches the window for a linearization. `width` limits the search states retained at each event, and `effort` is
-   * the budget. `kindOverrides` tries other results: it maps an operation to the id of an (operation, result) pair.
+   * Searches the window for a linearization. `kindOverrides` tries other results: it maps an operation to the id of an
+   * (operation, result) pair.
    */
   search(
     strict: ReadonlySet<number>,
-    width: number,
-    effort: Effort,
+    beamWidth: number,
+    budget: Effort,
     kindOverrides?: ReadonlyMap<number, number>,
   ): Outcome {
     const codes = this.#codes.filter((code) => (code & 1) === 0 || strict.has(code >>> 1));
-    return searchForward(renumberProblem(this.#problem, codes, this.starts, kindOverrides), { width, effort });
+    return searchForward(renumberProblem(this.#problem, codes, this.starts, kindOverrides), {
+      width: beamWidth,
+      effort: budget,
+    });
   }
 }
 

@@ -97,8 +97,8 @@ test("a figure stands beside its par and the earlier attempts", async () => {
 test("the mutants runner judges the solution of each stage by the stages up to it", async () => {
   const { root, write, read } = learner();
   write(read(`test/exercises/${id}.ts`), `solutions/${id}.stage-2.ts`);
-  const { right, stub } = await examine(root, id);
-  expect([stub, ...right].map(({ problem: fault }) => fault?.slice(0, 13))).toEqual([
+  const { solutionResults, stubResult } = await examine(root, id);
+  expect([stubResult, ...solutionResults].map(({ problem: fault }) => fault?.slice(0, 13))).toEqual([
     undefined,
     undefined,
     undefined,

@@ -30,14 +30,14 @@ test("a click on what was pointed at asks nothing more, and its future can be ch
   whatIf.prefetch(crashOf("C"));
   whatIf.prefetch(crashOf("A"));
   await vi.runAllTimersAsync();
-  expect(whatIf.future.value).toBeNull();
+  expect(whatIf.changedRun.value).toBeNull();
   await whatIf.change(crashOf("A"));
   expect(changes.map(({ change }) => change)).toEqual([crashOf("A")]);
-  const future = whatIf.future.value!;
+  const future = whatIf.changedRun.value!;
   expect(recentRun(future.player)).toBeUndefined();
   expect(future).toEqual(answerRequest({ ...changes[0]!, tentative: false }));
   await whatIf.change(crashOf("B"), whatIf.momentAt(14));
-  expect(whatIf.future.value!.changes).toMatchObject([crashOf("A"), crashOf("B")]);
+  expect(whatIf.changedRun.value!.changes).toMatchObject([crashOf("A"), crashOf("B")]);
 });
 
 test("a click on something else gets its own future", async () => {
@@ -45,7 +45,7 @@ test("a click on something else gets its own future", async () => {
   whatIf.prefetch(crashOf("A"));
   await vi.runAllTimersAsync();
   await whatIf.change(crashOf("B"));
-  expect(whatIf.future.value!.changes).toMatchObject([crashOf("B")]);
+  expect(whatIf.changedRun.value!.changes).toMatchObject([crashOf("B")]);
 });
 
 test("a future is worked out anew after the cell has run again", async () => {

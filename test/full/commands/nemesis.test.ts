@@ -28,12 +28,12 @@ function run(protocol: string, seed: number, seconds: number): Promise<NemesisRe
 }
 
 test("Raft is linearizable and loses nothing that it acknowledged, whatever happens to its processes", async () => {
-  const { judgement, blows, failures } = await run("raft", 1, 8);
+  const { judgement, faultCounts, failures } = await run("raft", 1, 8);
   expect(String(judgement.verdict)).toMatch(/^linearizable: \d+ operations/);
-  expect(judgement.lost).toEqual([]);
+  expect(judgement.lostEntries).toEqual([]);
   expect(failures).toEqual([]);
   expect(judgement.acknowledged).toBeGreaterThan(100);
-  expect(blows.crash + blows.pause + blows.partition + blows.isolate).toBeGreaterThan(2);
+  expect(faultCounts.crash + faultCounts.pause + faultCounts.partition + faultCounts.isolate).toBeGreaterThan(2);
 }, 120_000);
 
 test("the same run catches a Raft that commits before a majority has saved", async () => {
@@ -44,7 +44,7 @@ test("the same run catches a Raft that commits before a majority has saved", asy
   let caught = false;
   for (const seed of seeds.slice(0, 8)) {
     const { judgement } = await run("raft-commits-early", seed, 6);
-    caught = judgement.verdict.verdict === "violation" || judgement.lost.length > 0;
+    caught = judgement.verdict.verdict === "violation" || judgement.lostEntries.length > 0;
     if (caught) break;
   }
   expect(caught).toBe(true);

@@ -56,7 +56,7 @@ const heading = (page: Page, name: string) => page.locator("main").getByRole("he
 function savedFile(): string {
   const notebook = JSON.parse(readFileSync(course.notebook(chapter), "utf8"));
   notebook.cells[2].source = "slider(940);";
-  const base = parseMergeSide({ text: JSON.stringify(notebook), version: "older" }, fingerprintOf).marks;
+  const base = parseMergeSide({ text: JSON.stringify(notebook), version: "older" }, fingerprintOf).digests;
   notebook.cells[2].outputs = [shown({ [controlMime]: { ...nap, value: 620 } }), ...printed("at 620")];
   notebook.cells[3].source = "console.log(100);";
   const at = new Date().toISOString();

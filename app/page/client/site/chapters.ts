@@ -17,9 +17,9 @@ import { fileListAddress, readersStore, readFields, siteFileList, siteText, writ
 
 const copyPathOf = (name: string): string => `.distlab/notebooks/${name}`;
 
-/** Stores the merge base of a copy. Here and below, `name` is a file name such as "05-two-generals.ipynb". */
-async function writeBase(name: string, base: CopyBase): Promise<void> {
-  await writeFields(mergeBasesPath, { ...(await readFields(mergeBasesPath)), [`notebooks/${name}`]: base });
+/** Stores the merge base of a copy. Here and below, a name is that of a file, such as "05-two-generals.ipynb". */
+async function writeBase(fileName: string, base: CopyBase): Promise<void> {
+  await writeFields(mergeBasesPath, { ...(await readFields(mergeBasesPath)), [`notebooks/${fileName}`]: base });
 }
 
 /** The published chapter. Its URL serves as its version. */
@@ -53,9 +53,9 @@ const browserCopies: ChapterCopyStorage = {
 /** Merges the site's current version of a chapter into the reader's copy. */
 export const updateBrowserCopy = (name: string): Promise<void> => updateChapterCopy(name, browserCopies);
 
-/** Records the merge base of a copy that is about to be made: the published chapter's fingerprints (`marks`). */
+/** Records the merge base of a copy that is about to be made: the published chapter's fingerprints. */
 export const recordMergeBase = async (name: string): Promise<void> =>
-  writeBase(name, parseMergeSide(await loadPublishedChapter(name), fingerprintOf).marks);
+  writeBase(name, parseMergeSide(await loadPublishedChapter(name), fingerprintOf).digests);
 
 /**
  * Writes copies of chapters and their merge bases in one transaction. With a wrong base, a later merge would take the

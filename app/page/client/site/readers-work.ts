@@ -40,9 +40,9 @@ const exerciseChecker: ExerciseChecker<CheckRequest & { readonly lines?: boolean
   metadata: requireExercise,
   solution: async (id) => (await requireExercise(id)).solution,
   stageSolution: async (id, stage) => (await requireExercise(id)).stageSolutions?.[stage - 1] ?? null,
-  // `kept` holds earlier failures to replay. The option `lines` asks which lines ran in a failure.
-  check: (id, answer, { isThorough = false, ...watchOptions }, kept) =>
-    checkInTab(siteFiles, chapterCompiler, id, answer, { isQuick: !isThorough, kept, ...watchOptions }),
+  // The option `lines` asks which lines ran in a failure.
+  check: (id, answer, { isThorough = false, ...watchOptions }, failingRuns) =>
+    checkInTab(siteFiles, chapterCompiler, id, answer, { isQuick: !isThorough, kept: failingRuns, ...watchOptions }),
 };
 
 /** Opens the browser's store, and the services over it for answers, check attempts and progress. */
@@ -178,7 +178,7 @@ function withPersistence<Result>(result: Promise<Result>): Promise<Result> {
 export const siteWork = once(async (): Promise<ReadersWork> => {
   const { store, answers, attempts, records } = await openWork();
   return {
-    loadMap: async () => ({ map: await courseMap(), isCourse: true }),
+    loadMap: async () => ({ map: await courseMap(), hasCourseApi: true }),
     summaries: async () => JSON.parse(await siteFiles.text("summaries.json")),
     searchEntries: loadSiteSearchEntries,
     changeProgress: (chapter, change) => records.changeProgress(chapter, change),

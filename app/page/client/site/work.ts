@@ -26,8 +26,8 @@ const isBookkeeping = (path: string): boolean => [lastExportPath, progressPath, 
  * an export includes it as an earlier version of the answer.
  */
 export function unsavedAnswers(): readonly (readonly [path: string, file: TextFile])[] {
-  return allDrafts().flatMap(({ path, stored }, index) => {
-    const text = exerciseIdOf(path) === null ? undefined : readDraft(stored)?.text;
+  return allDrafts().flatMap(({ path, json }, index) => {
+    const text = exerciseIdOf(path) === null ? undefined : readDraft(json)?.text;
     const at = new Date(Date.now() + index).toISOString();
     return text === undefined ? [] : [[backupPathOf(path, at), { text, at }] as const];
   });

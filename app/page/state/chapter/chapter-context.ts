@@ -15,7 +15,7 @@ export interface Notice {
 export interface ChapterContext {
   readonly id: string;
   /** Whether the backend has the course's API. False on a plain Jupyter server. */
-  readonly isCourse: boolean;
+  readonly hasCourseApi: boolean;
   readonly document: ChapterDocument;
   readonly runner: Runner;
   readonly saver: Saver;

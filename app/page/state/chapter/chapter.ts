@@ -94,11 +94,11 @@ export class OpenChapter {
     readonly id: string,
     readonly path: string,
     /** Whether the backend has the course's API. False on a plain Jupyter server. */
-    readonly isCourse: boolean,
+    readonly hasCourseApi: boolean,
   ) {
     this.kernel = pageEnvironment.openKernel(path);
     this.freshness = new Freshness(path, this.document, this.kernel);
-    this.hiddenCells = new HiddenCells(this.document, isCourse);
+    this.hiddenCells = new HiddenCells(this.document, hasCourseApi);
     this.edits = new Edits(id, this.document);
     this.runTimes = new RunTimes(path);
     this.runner = new Runner(
@@ -113,7 +113,7 @@ export class OpenChapter {
       abortDependent: (changedIds) => this.runner.supersede(this.freshness.withDependents(changedIds)),
     });
     this.saver = new Saver(path, this.document, (sentence) => this.notify(sentence));
-    this.progress = new Progress(id, isCourse);
+    this.progress = new Progress(id, hasCourseApi);
   }
 
   /** Loads the notebook. */
@@ -148,7 +148,7 @@ export class OpenChapter {
     if (isSite) this.#cleanups.push(watchForTabCrash(this));
     this.#watchKernel();
     await kernelStart;
-    if (this.isCourse) await recoverRuns(this.kernel, this.runner, this.saver.lastModifiedAtOpen, this.document);
+    if (this.hasCourseApi) await recoverRuns(this.kernel, this.runner, this.saver.lastModifiedAtOpen, this.document);
   }
 
   /** Marks the course's results as out of date, in a copy whose changes come from a saved file or through an update. */
@@ -156,7 +156,7 @@ export class OpenChapter {
     // On a site, only the reader's copy of a chapter has a date.
     const isCopyOnSite = isSite && Date.parse(this.saver.lastModifiedAtOpen) > 0;
     if (
-      this.isCourse &&
+      this.hasCourseApi &&
       (isCopyOnSite || this.document.cells.some(({ outputs }) => changedControls(outputs).length > 0))
     )
       await (await import("../running/course-results")).recordCourseResults(this.id, this.freshness);
@@ -292,9 +292,8 @@ export class OpenChapter {
     request: WhatIfRequest,
     skipsRun = false,
   ): Promise<WhatIfAnswer> {
-    // `player` is the name by which the kernel knows the run.
-    const ask = async (player: string): Promise<WhatIfAnswer> =>
-      ((await this.kernel.ask("distlab.what-if", { ...request, player })) as WhatIfAnswer | null) ?? {
+    const ask = async (runName: string): Promise<WhatIfAnswer> =>
+      ((await this.kernel.ask("distlab.what-if", { ...request, player: runName })) as WhatIfAnswer | null) ?? {
         kind: "unknown",
       };
     const runNames = (): readonly string[] => runNamesIn(this.document.cell(cell)?.outputs[outputIndex]);

@@ -16,7 +16,7 @@ export class HiddenCells {
   /** The hidden cells as JSON, so that `hiddenBy` does not change on every keystroke. */
   readonly #hiddenJson = computed(() =>
     JSON.stringify(
-      this.isCourse
+      this.hasCourseApi
         ? [...findHiddenCells(this.document.notebook.value.cells, awaitsPrediction, pausesPresentation)]
         : [],
     ),
@@ -35,7 +35,7 @@ export class HiddenCells {
   constructor(
     readonly document: ChapterDocument,
     /** Whether the backend has the course's API. On a plain Jupyter server, no cells are hidden. */
-    readonly isCourse: boolean,
+    readonly hasCourseApi: boolean,
   ) {}
 
   /** The element that folds a cell's deeper section; null on the main path. */

@@ -12,8 +12,8 @@ import { predictionsMade } from "./predictions";
 
 export interface Course {
   readonly map: course.CourseMap;
-  /** Whether the backend has the course's API. False on a plain Jupyter server. */
-  readonly isCourse: boolean;
+  /** False on a plain Jupyter server. */
+  readonly hasCourseApi: boolean;
 }
 
 const loadedCourse = signal<Course | null>(null);
@@ -63,8 +63,13 @@ export function chapterOf(id: string): course.Chapter | undefined {
 }
 
 /** Whether a notebook is one of the course's, and so has an original to restore. */
-export const isChapterOfCourse = ({ id, isCourse }: { readonly id: string; readonly isCourse: boolean }): boolean =>
-  isCourse && chapterOf(id)?.own === false;
+export const isChapterOfCourse = ({
+  id,
+  hasCourseApi,
+}: {
+  readonly id: string;
+  readonly hasCourseApi: boolean;
+}): boolean => hasCourseApi && chapterOf(id)?.own === false;
 
 /** How much of a chapter is done, 0 to 1. */
 export const fractionDone = (chapter: course.Chapter): number => chapterCompletionOf(chapter).fraction;

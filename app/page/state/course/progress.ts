@@ -17,7 +17,7 @@ export class Progress {
   constructor(
     readonly chapter: string,
     /** Whether the backend has the course's API. False on a plain Jupyter server. */
-    readonly isCourse: boolean,
+    readonly hasCourseApi: boolean,
   ) {}
 
   /** Marks the chapter as opened. */
@@ -47,7 +47,7 @@ export class Progress {
   }
 
   #scheduleSend(): void {
-    if (!this.isCourse) return;
+    if (!this.hasCourseApi) return;
     this.#timer ??= setTimeout(() => void this.send(), sendDelayMs);
   }
 
@@ -55,7 +55,7 @@ export class Progress {
   async send(): Promise<void> {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
-    if (!this.#hasChanges || !this.isCourse) return;
+    if (!this.#hasChanges || !this.hasCourseApi) return;
     const ran = [...this.#unsentRunIds];
     this.#unsentRunIds = new Set();
     this.#hasChanges = false;

@@ -41,8 +41,8 @@ const codeKeyOf = (cells: readonly CellCode[]): string =>
   cells.map(({ id, source, given }) => `${id}\n${source}\n${given}`).join("\n");
 
 export class Freshness {
-  /** The reason why each out-of-date cell is marked as such, by cell id. */
-  readonly marks: ReadonlySignal<ReadonlyMap<string, OutdatedReason>> = computed(() => this.#computeMarks());
+  /** By cell id. */
+  readonly outdatedReasons: ReadonlySignal<ReadonlyMap<string, OutdatedReason>> = computed(() => this.#computeMarks());
   /** The inputs of the runs that produced the current outputs, by cell. */
   readonly #recordedInputs = signal<ReadonlyMap<string, RunFingerprints>>(new Map());
   /** The inputs that each cell would have if it ran now. */
@@ -245,7 +245,9 @@ export class Freshness {
     await this.#update();
     const { dependents } = await this.load();
     const dependentIds = cell === undefined ? null : new Set(dependents(this.#cells, cell));
-    return [...this.marks.peek().keys()].filter((id) => this.hasResult(id) && dependentIds?.has(id) !== false);
+    return [...this.outdatedReasons.peek().keys()].filter(
+      (id) => this.hasResult(id) && dependentIds?.has(id) !== false,
+    );
   }
 
   /**

@@ -1,6 +1,6 @@
 /**
- * The what-if state of a cell's run: the reader's changes, which are plain data, and the changed run that results,
- * called a future. None of it is saved. A field or parameter named `player` holds the name by which the kernel knows
+ * The what-if state of a cell's run: the reader's changes, which are plain data, and the changed run that results.
+ * None of it is saved. A field or parameter named `player` holds the name by which the kernel knows
  * the original run.
  */
 import { batch, signal, type ReadonlySignal } from "@preact/signals";
@@ -23,9 +23,6 @@ import type {
   WhatIfAnswer,
   WhatIfRequest,
 } from "../../../../lib/what-if/messages";
-
-/** The run that results from the reader's changes. */
-export type Future = ChangedRun;
 
 /** The run as the cell shows it, or with the reader's changes. */
 export type RunSide = "before" | "after";
@@ -115,10 +112,10 @@ export class WhatIf {
   /** The choices in the open "What if …" panel; null while the panel is closed. */
   readonly offer: ReadonlySignal<OfferedChoices | null> = this.#offer;
   /** The undo stack, newest last. Null is the unchanged run. */
-  readonly #history = signal<readonly (Future | null)[]>([null]);
-  readonly #future = signal<Future | null>(null);
-  /** The changed run; null if the reader has changed nothing. */
-  readonly future: ReadonlySignal<Future | null> = this.#future;
+  readonly #history = signal<readonly (ChangedRun | null)[]>([null]);
+  readonly #changedRun = signal<ChangedRun | null>(null);
+  /** Null if the reader has changed nothing. */
+  readonly changedRun: ReadonlySignal<ChangedRun | null> = this.#changedRun;
   /** Which run the player shows. */
   readonly side = signal<RunSide>("before");
   readonly #problem = signal<string | null>(null);
@@ -170,18 +167,18 @@ export class WhatIf {
 
   /** The moment at an event of the displayed run. Default: the player's current event. */
   momentAt(event = this.#position.event, side = this.side.peek()): Moment {
-    const changes = side === "after" ? (this.#future.peek()?.changes ?? []) : [];
+    const changes = side === "after" ? (this.#changedRun.peek()?.changes ?? []) : [];
     return { player: this.#position.player, changes, event };
   }
 
   /** Records which run the cell shows, and discards changes made to another run. */
   setRun(player: string): void {
-    const [previousName, future] = [this.#position.player, this.#future.peek()];
+    const [previousName, changedRun] = [this.#position.player, this.#changedRun.peek()];
     this.#position = { ...this.#position, player };
     // Always drop the prefetched result: code that differs only after a fault gives a run of the same name.
     clearTimeout(this.#prefetchTimer);
     this.#prefetchedChange = undefined;
-    if (previousName !== "" && previousName !== player && future !== null && future.original !== player)
+    if (previousName !== "" && previousName !== player && changedRun !== null && changedRun.original !== player)
       this.#setHistory([null]);
   }
 
@@ -230,7 +227,7 @@ export class WhatIf {
    * Applies changes and shows the resulting run, without moving the focus.
    * @param at the initial time; default: that of the last change
    */
-  async show(player: string, changes: readonly RunChange[], at?: number): Promise<Future | null> {
+  async show(player: string, changes: readonly RunChange[], at?: number): Promise<ChangedRun | null> {
     const answer = await this.#request({ player, changes, event: 0, show: true }, true);
     if (answer?.kind !== "changed") return null;
     batch(() => {
@@ -388,18 +385,18 @@ export class WhatIf {
    * Replaces the undo stack and shows its newest run.
    * @param isUserAction whether the reader triggered this, so that the result should get the focus
    */
-  #setHistory(history: readonly (Future | null)[], isUserAction = false): void {
-    const future = history.at(-1) ?? null;
+  #setHistory(history: readonly (ChangedRun | null)[], isUserAction = false): void {
+    const changedRun = history.at(-1) ?? null;
     const playsOn = history.length > this.#history.peek().length;
     batch(() => {
       this.close();
       this.#history.value = history;
-      this.#future.value = future;
-      this.side.value = future === null ? "before" : "after";
+      this.#changedRun.value = changedRun;
+      this.side.value = changedRun === null ? "before" : "after";
       if (!isUserAction) return;
-      const event = future?.model.steps.at(-1)!.event;
-      if (future?.next) this.#offer.value = { moment: this.momentAt(event), possible: future.next };
-      this.#sendCommand(future?.next ? { kind: "offer" } : { kind: "answer", playsOn });
+      const event = changedRun?.model.steps.at(-1)!.event;
+      if (changedRun?.next) this.#offer.value = { moment: this.momentAt(event), possible: changedRun.next };
+      this.#sendCommand(changedRun?.next ? { kind: "offer" } : { kind: "answer", playsOn });
     });
   }
 

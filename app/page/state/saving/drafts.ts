@@ -29,11 +29,11 @@ async function heldLockNames(): Promise<ReadonlySet<string>> {
   return new Set(held.map((lock) => lock.name ?? ""));
 }
 
-/** The drafts of all tabs, open or closed: each file's path, and the draft's JSON (`stored`). */
-export const allDrafts = (): readonly { readonly path: string; readonly stored: string | null }[] =>
+/** The drafts of all tabs, open or closed. */
+export const allDrafts = (): readonly { readonly path: string; readonly json: string | null }[] =>
   Object.keys(localStorage)
     .filter((key) => key.startsWith(keyPrefix))
-    .map((key) => ({ path: key.slice(key.indexOf(":", keyPrefix.length) + 1), stored: localStorage.getItem(key) }));
+    .map((key) => ({ path: key.slice(key.indexOf(":", keyPrefix.length) + 1), json: localStorage.getItem(key) }));
 
 /** A closed tab's draft. Call `remove` once its text is saved or has become this tab's draft. */
 export interface OrphanedDraft<Draft> {

@@ -1,6 +1,6 @@
 /**
  * Copies a link to a cell, a run or a famous failure (an entry of the gallery notebook). Offers a file instead if the
- * course has no public URL. A `WhatIf` holds the reader's changes to a run, and its `future` is the changed run.
+ * course has no public URL. A `WhatIf` holds the reader's changes to a run.
  */
 import { failuresIn } from "../../../course/failures";
 import { failurePageName, galleryId } from "../../../course/notebook-ids";
@@ -109,12 +109,12 @@ export async function shareLink(
 /** Whether the changed run is based on the run that its cell would produce now. */
 async function isCurrent({ document, freshness }: ChapterContext, id: string, whatIf: WhatIf): Promise<boolean> {
   const names = runNamesIn(document.cell(id)?.outputs[whatIf.output]);
-  return names.includes(whatIf.future.peek()?.original ?? "") && !(await freshness.findOutdated()).includes(id);
+  return names.includes(whatIf.changedRun.peek()?.original ?? "") && !(await freshness.findOutdated()).includes(id);
 }
 
 /** The link payload for a player's changed run, at its current time. `place` is the run's index in its output. */
-export function sharedRunOf({ future, output, at }: WhatIf, outputs: readonly Output[]): SharedRun {
-  const currentRun = future.peek()!;
+export function sharedRunOf({ changedRun, output, at }: WhatIf, outputs: readonly Output[]): SharedRun {
+  const currentRun = changedRun.peek()!;
   const runIndex = runNamesIn(outputs[output]).indexOf(currentRun.original);
   return {
     output,

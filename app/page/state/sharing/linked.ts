@@ -40,14 +40,14 @@ export class LinkedCode {
   /** Resolves when the latest run of the cells has ended; null before the first. */
   #running: Promise<void> | null = null;
 
-  /** @param chapter null, like `course`, for a notebook that is not part of the course */
+  /** @param chapter null, like `courseNotebook`, for a notebook that is not part of the course */
   constructor(
     readonly chapter: string | null,
     /** The course's version of the chapter, to which the link's changes apply. */
-    readonly course: Notebook | null,
+    readonly courseNotebook: Notebook | null,
     readonly link: DecodedLink,
   ) {
-    const { notebook, id } = rebuildNotebook(course, link);
+    const { notebook, id } = rebuildNotebook(courseNotebook, link);
     this.id = id;
     this.anchorCellId = link.cells.at(-1)!.cell;
     this.document.notebook.value = notebook;

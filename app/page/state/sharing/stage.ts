@@ -29,13 +29,13 @@ export class Stage {
   readonly nextFailure: FamousFailure | undefined;
 
   constructor(readonly code: LinkedCode) {
-    const { chapter, course, link, changedCells, id } = code;
-    // The gallery is the notebook of famous failures. `course` is the course's own version of the linked notebook.
-    const failures = chapter === galleryId && changedCells.length === 0 ? failuresIn(course?.cells ?? []) : [];
+    const { chapter, courseNotebook, link, changedCells, id } = code;
+    // The gallery is the notebook of famous failures.
+    const failures = chapter === galleryId && changedCells.length === 0 ? failuresIn(courseNotebook?.cells ?? []) : [];
     this.failure = failures.find(({ cell }) => cell === id);
     this.nextFailure = this.failure && failures[failures.indexOf(this.failure) + 1];
     code.onShare = (run) =>
-      void withClipboard((copy) => shareLink(this, copy, chapter, course, { ...code.payload, run }));
+      void withClipboard((copy) => shareLink(this, copy, chapter, courseNotebook, { ...code.payload, run }));
     if (link.appliesCleanly && changedCells.length === 0) void this.start();
   }
 

@@ -81,10 +81,10 @@ export function CellFrame({
   );
 }
 
-/** The buttons that insert a cell between two others. They appear on hover. `cellAbove` is a cell's id. */
-export function InsertCellButtons({ chapter, cellAbove }: { chapter: OpenChapter; cellAbove: string }): JSX.Element {
+/** The buttons that insert a cell between two others. They appear on hover. */
+export function InsertCellButtons({ chapter, idAbove }: { chapter: OpenChapter; idAbove: string }): JSX.Element {
   const insert = (kind: "code" | "markdown"): void => {
-    chapter.document.selectFocused(cellAbove, "command");
+    chapter.document.selectFocused(idAbove, "command");
     chapter.document.insert("below", kind, "edit");
   };
   return (

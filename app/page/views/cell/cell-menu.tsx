@@ -31,8 +31,7 @@ function readingItems({ chapter, cell, isFolded }: Properties): readonly MenuIte
       act: () => document.change((notebook) => reopenRejected(notebook, id), true),
     }),
     { label: "Add code below", act: () => document.insert("below", "code", "edit") },
-    // Links need the course's API (`isCourse`), which a plain Jupyter server lacks.
-    ...itemIf(kind === "code" && chapter.isCourse, {
+    ...itemIf(kind === "code" && chapter.hasCourseApi, {
       label: "Copy a link to this cell",
       act: () => void chapter.copyLink(id),
     }),

@@ -123,15 +123,14 @@ function CellBar({ chapter, cell, run, children }: CellBarProperties): JSX.Eleme
   );
 }
 
-/**
- * Decides whether a cell's code is folded. Returns the CSS classes, the bar's heading and whether to hide outputs.
- * `exercise` is the id of the exercise that the cell checks, if any.
- */
-function useFolding(chapter: OpenChapter, cell: Cell, exercise: string | null) {
+/** Decides whether a cell's code is folded. Returns the CSS classes, the bar's heading and whether to hide outputs. */
+function useFolding(chapter: OpenChapter, cell: Cell, checkedExerciseId: string | null) {
   const { id } = cell;
   const { document } = chapter;
   const isUnfoldedByReader = useComputed(() => document.sourcesShown.value.has(id)).value;
-  const isExerciseCheck = useComputed(() => exercise !== null && gradedExercises.value.has(exercise)).value;
+  const isExerciseCheck = useComputed(
+    () => checkedExerciseId !== null && gradedExercises.value.has(checkedExerciseId),
+  ).value;
   // Not recomputed on edits, so that a cell does not fold while the teacher types in it.
   const presentationLabel = useMemo(() => presentationFoldLabel(cell), [presenting.value]);
   const warning = spoilerWarning(cell);
@@ -203,8 +202,7 @@ export function CodeCell({ chapter, cell, position }: Properties): JSX.Element {
     }),
     [id, executionCount, chapter, cell.metadata],
   );
-  // Exercises need the course's API (`isCourse`), which a plain Jupyter server lacks.
-  const exercise = chapter.isCourse ? exerciseOf(cell) : null;
+  const exercise = chapter.hasCourseApi ? exerciseOf(cell) : null;
   const { heading, classes, hidesOutputs, isFolded, isHelper } = useFolding(chapter, cell, exercise);
   const running = run?.kind === "running";
   const hasRunNumber = executionCount !== null && chapter.runner.hasCurrentExecutionCount(id);

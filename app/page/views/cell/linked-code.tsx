@@ -32,7 +32,7 @@ export function useLinkedCode(chapter: OpenChapter): readonly [LinkedCode | null
     if (code === null) return;
     code.onShare = (run) =>
       withClipboard(async (copy) =>
-        (await import("../../state/sharing/copy-link")).shareLink(chapter, copy, code.chapter, code.course, {
+        (await import("../../state/sharing/copy-link")).shareLink(chapter, copy, code.chapter, code.courseNotebook, {
           ...code.payload,
           run,
         }),

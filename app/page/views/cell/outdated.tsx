@@ -9,8 +9,7 @@ import { guardDoubleClick } from "../common/double-click-guard";
 /** Why a cell's result is out of date. Null if the result is current, or if the cell has none. */
 export function useOutdatedReason(chapter: OpenChapter, id: string): OutdatedReason | null {
   const { freshness } = chapter;
-  // `marks` maps the id of each out-of-date cell to the reason.
-  const reason = useComputed(() => freshness.marks.value.get(id) ?? null).value;
+  const reason = useComputed(() => freshness.outdatedReasons.value.get(id) ?? null).value;
   return reason !== null && freshness.hasResult(id) ? reason : null;
 }
 
@@ -54,10 +53,10 @@ export function OutdatedNote({ chapter, reason }: { chapter: OpenChapter; reason
 
 /** The button that runs all out-of-date cells in order. */
 export function RunOutdatedButton({ chapter }: { chapter: OpenChapter }): JSX.Element | null {
-  const { marks } = chapter.freshness;
+  const { outdatedReasons } = chapter.freshness;
   const count = useComputed(() => {
     const { cells } = chapter.document.notebook.value;
-    return cells.filter(({ id }) => marks.value.has(id) && chapter.freshness.hasResult(id)).length;
+    return cells.filter(({ id }) => outdatedReasons.value.has(id) && chapter.freshness.hasResult(id)).length;
   }).value;
   if (count === 0) return null;
   return (

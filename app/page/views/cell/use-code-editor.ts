@@ -120,18 +120,18 @@ function useDiagnostics(chapter: OpenChapter, cell: Cell, editor: LazyEditor): v
   }, [cell.source, isIdle]);
 }
 
-/** Creates a cell's editor in `container`. `position` is the cell's index in the notebook. */
+/** Creates a cell's editor in `container`. */
 export function useCodeEditor(
   container: RefObject<HTMLDivElement | null>,
   chapter: OpenChapter,
   cell: Cell,
-  position: number,
+  cellIndex: number,
 ): LazyEditor {
   const { id } = cell;
   const keys = useMemo(() => cellKeyBindings(chapter, id), [chapter, id]);
   const editor = useEditor(container, cell.source, () => chapter.document.cell(id)?.source ?? "", {
     language: "typescript",
-    label: `Code of cell ${position + 1}`,
+    label: `Code of cell ${cellIndex + 1}`,
     placeholder: cell.source === "" ? "TypeScript" : "",
     help: chapter.kernel,
     offersImports: true,

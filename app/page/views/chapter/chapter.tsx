@@ -64,7 +64,7 @@ function Cells({ chapter }: { chapter: OpenChapter }): JSX.Element {
       {linkedCode !== null && id === linkedCodeAnchor ? (
         <LinkedCell chapter={chapter} code={linkedCode} onClose={closeLinkedCode} />
       ) : null}
-      <InsertCellButtons chapter={chapter} cellAbove={id} />
+      <InsertCellButtons chapter={chapter} idAbove={id} />
     </Fragment>
   );
   const renderOrHold = (entry: (typeof cellEntries)[number]): JSX.Element | null => {
@@ -159,12 +159,12 @@ export function ChapterView({ id, onMenu }: { id: string; onMenu: () => void }):
   const chapterInfo = chapterOf(id);
   const course = currentCourse.value;
   const path = chapterInfo?.path ?? `notebooks/${id}.ipynb`;
-  // Reuse the chapter that was loaded for hydration, if any. `isCourse` is false on a plain Jupyter server.
+  // Reuse the chapter that was loaded for hydration, if any.
   const chapter = useMemo(() => {
     const { chapter: ready } = preloaded;
     preloaded.chapter = null;
-    return ready?.id === id ? ready : new OpenChapter(id, path, course?.isCourse ?? false);
-  }, [id, path, course?.isCourse]);
+    return ready?.id === id ? ready : new OpenChapter(id, path, course?.hasCourseApi ?? false);
+  }, [id, path, course?.hasCourseApi]);
   useEffect(() => {
     void chapter.open();
     return () => void chapter.close().then(() => loadCourse());

@@ -16,16 +16,18 @@ import { addressOf } from "../../state/navigation/route";
 /** The `version` of package.json, substituted by the build. */
 declare const courseVersion: string;
 
-/** Collects the report's facts, code and results. `original` is the unedited chapter, or null if it is unavailable. */
+/** Collects the report's facts, code and results. */
 function collectReportDetails(
   chapter: OpenChapter,
   { cell: id, answer }: ReportSubject,
-  original: Notebook | null,
+  uneditedChapter: Notebook | null,
 ): Omit<ProblemReport, "description"> {
   const { source = "", outputs = [], kind = "code" } = chapter.document.cell(id) ?? {};
   const fingerprintSuffix =
-    original === null ? "" : `, chapter text ${fingerprintOf(original.cells.map((cell) => cell.source).join("\n"))}`;
-  const isChanged = original !== null && original.cells.find((cell) => cell.id === id)?.source !== source;
+    uneditedChapter === null
+      ? ""
+      : `, chapter text ${fingerprintOf(uneditedChapter.cells.map((cell) => cell.source).join("\n"))}`;
+  const isChanged = uneditedChapter !== null && uneditedChapter.cells.find((cell) => cell.id === id)?.source !== source;
   const title = `${kind === "code" ? "Code" : "Text"}${isChanged ? " (changed by me)" : ""}`;
   const address = addressOf(chapter.id, { cell: id });
   return {

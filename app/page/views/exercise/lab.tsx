@@ -43,8 +43,7 @@ export function LabWorkbench({ chapter }: { chapter: OpenChapter }): JSX.Element
     labName === undefined
       ? undefined
       : chapter.document.cells.find((candidate) => exerciseOf(candidate)?.endsWith(`/${labName}`));
-  // Exercises need the course's API (`isCourse`), which a plain Jupyter server lacks.
-  if (cell !== undefined && chapter.isCourse) lastSession.current = sessionOf(chapter, cell.id, exerciseOf(cell)!);
+  if (cell !== undefined && chapter.hasCourseApi) lastSession.current = sessionOf(chapter, cell.id, exerciseOf(cell)!);
   return (
     lastSession.current && (
       <Workbench key={lastSession.current.cellId} session={lastSession.current} isOpen={cell !== undefined} />

@@ -241,8 +241,8 @@ function SideLinks({ chapters }: { chapters: readonly Chapter[] }): JSX.Element 
           Five minutes each
         </SideLink>
       )}
-      {/* A plain Jupyter server (`isCourse` is false) and a single-file export have no summaries. */}
-      {course.isCourse && standaloneChapterId === null ? (
+      {/* A plain Jupyter server and a single-file export have no summaries. */}
+      {course.hasCourseApi && standaloneChapterId === null ? (
         <SideLink href={summariesAddress} title="Summaries">
           All chapters on one page
         </SideLink>
@@ -294,7 +294,7 @@ export function Home({ onMenu }: { onMenu: () => void }): JSX.Element {
         </p>
         <div class="home-next">
           <Beginning chapters={chapters} />
-          {currentCourse.value?.isCourse === true ? <ReviewLink /> : null}
+          {currentCourse.value?.hasCourseApi === true ? <ReviewLink /> : null}
         </div>
         <section class="first-run" aria-labelledby="first-run">
           <h2 id="first-run">Crash a server.</h2>

@@ -48,20 +48,22 @@ function scrollToRun(): void {
 
 /** The buttons "What goes wrong?" and "What prevents it?". Each shows its answer as text and in the run. */
 function FailureQuestions({ stage, failure }: { stage: Stage; failure: FamousFailure }): JSX.Element {
-  // Which answers are open: "What goes wrong?" (`wrong`) and "What prevents it?" (`rescue`).
-  const [revealedAnswers, setRevealedAnswers] = useState<{ readonly wrong?: true; readonly rescue?: true }>({});
+  const [revealedAnswers, setRevealedAnswers] = useState<{
+    readonly whatGoesWrong?: true;
+    readonly whatPreventsIt?: true;
+  }>({});
   // Do not replace a run that came from a link.
   const isFromLink = stage.code.link.run !== undefined;
   const [fixForThisRun = "", ...furtherRemarks] = failure.prevention;
   const showProblem = (): void => {
-    setRevealedAnswers({ ...revealedAnswers, wrong: true });
+    setRevealedAnswers({ ...revealedAnswers, whatGoesWrong: true });
     if (isFromLink) return;
     stage.whatIf.reset();
     stage.whatIf.goTo("end");
     scrollToRun();
   };
   const showFix = (): void => {
-    setRevealedAnswers({ ...revealedAnswers, rescue: true });
+    setRevealedAnswers({ ...revealedAnswers, whatPreventsIt: true });
     if (!isFromLink) void stage.preventFailure().then(scrollToRun);
   };
   // Rewinds the run, and offers the reader ways to change it. `whatIf` holds such changes.
@@ -71,14 +73,14 @@ function FailureQuestions({ stage, failure }: { stage: Stage; failure: FamousFai
     stage.whatIf.offerChoicesAt(stage.startTime);
     scrollToRun();
   };
-  const isPrevented = stage.whatIf.future.value?.verdict?.good === true;
+  const isPrevented = stage.whatIf.changedRun.value?.verdict?.good === true;
   useEffect(() => void (isPrevented && !isFromLink && recordPrevented(failure.id)), [isPrevented]);
   const next = stage.nextFailure;
   return (
     <div class="stage-turn">
       <div class="stage-answers" aria-live="polite">
-        {revealedAnswers.wrong ? <Paragraphs paragraphs={[`**What goes wrong.** ${failure.outcome}`]} /> : null}
-        {revealedAnswers.rescue ? (
+        {revealedAnswers.whatGoesWrong ? <Paragraphs paragraphs={[`**What goes wrong.** ${failure.outcome}`]} /> : null}
+        {revealedAnswers.whatPreventsIt ? (
           <Paragraphs paragraphs={[`**What prevents it this time.** ${fixForThisRun}`, ...furtherRemarks]} />
         ) : null}
       </div>
@@ -205,7 +207,7 @@ function RunSection({ stage }: { stage: Stage }): JSX.Element {
   );
 }
 
-/** The loaded page. `whatIf.future` is the run with the sender's or the reader's changes; null if there are none. */
+/** The loaded page. */
 function StageContent({ stage }: { stage: Stage }): JSX.Element {
   const { code, failure } = stage;
   const [title, isFromLink] = [titleOf(stage), parseLinkAddress(currentHash()) !== null];
@@ -244,7 +246,7 @@ function StageContent({ stage }: { stage: Stage }): JSX.Element {
           </div>
         )}
         {failure !== undefined && isRunShown ? <FailureQuestions stage={stage} failure={failure} /> : null}
-        {failure === undefined && isRunShown && stage.whatIf.future.value !== null ? (
+        {failure === undefined && isRunShown && stage.whatIf.changedRun.value !== null ? (
           <div class="stage-turn stage-buttons">
             <button type="button" class="primary" onClick={() => void stage.whatIf.offerChoices()}>
               Your turn

@@ -61,10 +61,10 @@ function GalleryEntry(): JSX.Element | null {
 
 /**
  * A link to a course-wide page, whose name in the route is `view`. Hidden in a single-file export, and on a plain
- * Jupyter server (where `isCourse` is false).
+ * Jupyter server.
  */
 function PageEntry({ view, href, name }: { view: string; href: string; name: string }): JSX.Element | null {
-  if (currentCourse.value?.isCourse !== true || standaloneChapterId !== null) return null;
+  if (currentCourse.value?.hasCourseApi !== true || standaloneChapterId !== null) return null;
   return (
     <li>
       <a href={href} aria-current={route.value.view === view ? "page" : undefined}>
@@ -80,7 +80,7 @@ function PersonalLinks(): JSX.Element {
   const { view, chapter: currentChapter } = route.value;
   return (
     <ul class="chapter-list own-list" aria-label="Yours">
-      {currentCourse.value?.isCourse === true ? (
+      {currentCourse.value?.hasCourseApi === true ? (
         <li>
           <a href={predictionsAddress} aria-current={view === "predictions" ? "page" : undefined}>
             <span class="chapter-name">Your predictions</span>

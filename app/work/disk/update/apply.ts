@@ -146,9 +146,12 @@ async function merge(
       say(`  ${path}: has your edits and the course's.${remark} Your earlier version is in ${backup}`),
   });
   if (isChapterAt(path, mine) && isChapterAt(path, theirs)) {
-    const { content, conflicts } = mergeChapter(baseOf(mine), mine, theirs);
-    const cells = conflicts === 1 ? "one cell" : `${conflicts} cells`;
-    return successor(content, conflicts === 0 ? "" : ` You both changed ${cells}: the course's text is below yours.`);
+    const { content, conflictCount } = mergeChapter(baseOf(mine), mine, theirs);
+    const cells = conflictCount === 1 ? "one cell" : `${conflictCount} cells`;
+    return successor(
+      content,
+      conflictCount === 0 ? "" : ` You both changed ${cells}: the course's text is below yours.`,
+    );
   }
   // Lines that merge cleanly can still make a notebook or a lock file invalid.
   if (/\.ipynb$|^(?:package-lock|handout)\.json$/.test(path)) return null;

@@ -40,17 +40,17 @@ export function chapterBase(path: string, mine: Buffer, old: Manifest, versions:
 export const wasOnlyRun = (base: ChapterDigests, mine: Buffer): boolean =>
   changedCellsSince(base, chapterDigestsOf(mine)).edited.length === 0;
 
-const sideOf = (file: Buffer) => ({ notebook: parseChapter(file), marks: chapterDigestsOf(file) });
+const sideOf = (file: Buffer) => ({ notebook: parseChapter(file), digests: chapterDigestsOf(file) });
 
-/** Merges cell by cell. `conflicts` counts the cells that both sides changed, which appear in both versions. */
+/** Merges cell by cell. A cell that both sides changed is a conflict, and appears in both versions. */
 export function mergeChapter(
   base: ChapterDigests,
   mine: Buffer,
   theirs: Buffer,
-): { content: Buffer; conflicts: number } {
+): { content: Buffer; conflictCount: number } {
   const merged = mergeChapterUpdate(base, sideOf(mine), sideOf(theirs));
-  if (merged === null) return { content: theirs, conflicts: 0 };
-  return { content: Buffer.from(serialiseNotebook(merged.notebook)), conflicts: merged.conflicts };
+  if (merged === null) return { content: theirs, conflictCount: 0 };
+  return { content: Buffer.from(serialiseNotebook(merged.notebook)), conflictCount: merged.conflicts };
 }
 
 /**

@@ -92,7 +92,9 @@ test(
           const [shown = ""] = shownBy(tab, id);
           // An error says by itself that there is no result.
           if (!/^\d+$/.test(shown)) continue;
-          expect(tab.freshness.marks.peek().has(id), `${id} shows ${shown} for ${right}`).toBe(shown !== String(right));
+          expect(tab.freshness.outdatedReasons.peek().has(id), `${id} shows ${shown} for ${right}`).toBe(
+            shown !== String(right),
+          );
         }
       }
     });
@@ -111,7 +113,7 @@ test.each([
   ];
   const { tabs } = await played({ steps, isShared, kernel: isShared ? [5, 2500] : [2500], network: [1] });
   expect(shownBy(tabs[1]!, "other")).toEqual(["100"]);
-  expect([...tabs[1]!.freshness.marks.peek().keys()]).toEqual([]);
+  expect([...tabs[1]!.freshness.outdatedReasons.peek().keys()]).toEqual([]);
 });
 
 test.each([
@@ -138,7 +140,8 @@ test("a result that a tab has only listened to, without the run's number, holds 
   await vi.advanceTimersByTimeAsync(100);
   tabs[1]!.runner.adopt("other", [{ type: "stream", content: { name: "stdout", text: "10" } }], false);
   await settle();
-  for (const tab of tabs) expect([shownBy(tab, "other"), tab.freshness.marks.peek().size]).toEqual([["10"], 0]);
+  for (const tab of tabs)
+    expect([shownBy(tab, "other"), tab.freshness.outdatedReasons.peek().size]).toEqual([["10"], 0]);
 });
 
 test("a run's note comes back when another tab has written what it assumed at the same moment", async () => {
@@ -154,7 +157,8 @@ test("a run's note comes back when another tab has written what it assumed at th
   await settle();
   new ProvenanceStore("x.ipynb").assume([[tabs[0]!.document.cell("other")!, old]]);
   await settle();
-  for (const tab of tabs) expect([shownBy(tab, "other"), tab.freshness.marks.peek().size]).toEqual([["10"], 0]);
+  for (const tab of tabs)
+    expect([shownBy(tab, "other"), tab.freshness.outdatedReasons.peek().size]).toEqual([["10"], 0]);
 });
 
 test("a result is out of date where a tab that is gone has changed the shared kernel just before it", async () => {
@@ -164,8 +168,9 @@ test("a result is out of date where a tab that is gone has changed the shared ke
     { after: 0, tab: 1, act: "reload" },
   ];
   const { tabs } = await played({ steps, isShared: true, kernel: [5], network: [1] });
-  for (const tab of tabs) expect([shownBy(tab, "ofA"), tab.freshness.marks.peek().has("ofA")]).toEqual([["0"], true]);
+  for (const tab of tabs)
+    expect([shownBy(tab, "ofA"), tab.freshness.outdatedReasons.peek().has("ofA")]).toEqual([["0"], true]);
   tabs[0]!.run("ofA");
   await settle();
-  for (const tab of tabs) expect([shownBy(tab, "ofA"), tab.freshness.marks.peek().size]).toEqual([["10"], 0]);
+  for (const tab of tabs) expect([shownBy(tab, "ofA"), tab.freshness.outdatedReasons.peek().size]).toEqual([["10"], 0]);
 });

@@ -5,6 +5,7 @@ import { join, posix } from "node:path";
 import type ts from "@tslab/typescript-for-tslab";
 import { courseRoot, libraryFolder } from "../../course/paths";
 import { tryOrUndefined, hashOf } from "./cell-cache";
+import { withoutDocComments } from "./lean-programs";
 import type { TypeScript } from "./patch-typescript";
 
 /** The bundle that the compiler's thread runs. It imports its chunks by content hash, so hashing it covers them too. */
@@ -19,7 +20,6 @@ export interface CompilerInputs {
 
 /** The declaration files of `distlab`, `distlab/core` and `distlab/protocols`, by their paths in the library. */
 const entryPoints = ["dist/index.d.ts", "dist/core.d.ts", "dist/protocols/index.d.ts"];
-const docCommentPattern = /^[ \t]*\/\*\*[^]*?\*\/\s*/gm;
 const relativeImportPattern = /\b(?:from |import |import\(|module )["'](\.[^"']*)["']/g;
 
 const declarationFilesOf = (module: string): string[] => [`${module}.d.ts`, `${module}/index.d.ts`];
@@ -33,7 +33,7 @@ function readLibraryTypes(): ReadonlyMap<string, string> {
   const texts = new Map<string, string>();
   const paths = new Set(entryPoints);
   for (const path of paths) {
-    const text = readFileSync(join(library, path), "utf8").replaceAll(docCommentPattern, "");
+    const text = withoutDocComments(readFileSync(join(library, path), "utf8"));
     texts.set(path, text);
     for (const [, module] of text.matchAll(relativeImportPattern)) {
       const candidates = declarationFilesOf(posix.join(path, "..", module!).replace(/\.js$|\/$/, ""));

@@ -8,7 +8,7 @@ import { join, sep } from "node:path";
 import type ts from "@tslab/typescript-for-tslab";
 import { chaptersFolderIn, PolledFiles } from "./polled-files";
 import type { EmitInfo } from "./compiled-cell";
-import { leanProgramFactory } from "./lean-programs";
+import { isNodeTypesFile, leanProgramFactory, withoutDocComments } from "./lean-programs";
 import { expandShorthands } from "./shorthand";
 import type { CompilerDependencies, Overrides, TypeScript } from "./tslab";
 
@@ -186,6 +186,12 @@ export class CompilerOverrides implements Overrides {
     const watchDirectory = () => ({ close: () => undefined });
     const watchFile: ts.System["watchFile"] = (path, callback) => this.#files.watch(path, callback);
     const system = Object.assign(Object.create(typescript.sys) as ts.System, { watchFile, watchDirectory });
+    // Two thirds of Node's types are comments, which the compiler would parse at every start.
+    const { readFile } = typescript.sys;
+    system.readFile = (path, encoding) => {
+      const text = readFile(path, encoding);
+      return text !== undefined && isNodeTypesFile(path) ? withoutDocComments(text) : text;
+    };
     mountLibrary(system, this.dependencies.libraryFolder);
     return system;
   }

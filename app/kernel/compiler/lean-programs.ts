@@ -23,10 +23,33 @@ function retainLibraryTypes(host: WatchHostInternals): void {
   };
 }
 
+/** A declaration file's text without the documentation comments that begin a line. */
+export const withoutDocComments = (types: string): string => types.replaceAll(/^[ \t]*\/\*\*[^]*?\*\/\s*/gm, "");
+
+/** Whether a file is one of Node's type declarations, or of the one package that they import. */
+export const isNodeTypesFile = (path: string): boolean => /\/(?:@?types\/node|undici-types)\/.*\.d\.ts$/.test(path);
+
+/**
+ * Node's types import modules such as "fs", which they declare themselves. Looking for files of those names, in vain,
+ * would take a fifth of the compiler's start.
+ */
+function skipLookupsOfBuiltins(host: ts.CompilerHost): void {
+  const resolve = host.resolveModuleNameLiterals!.bind(host);
+  host.resolveModuleNameLiterals = (literals, path, ...rest) => {
+    if (!isNodeTypesFile(path)) return resolve(literals, path, ...rest);
+    const files = literals.filter(({ text }) => text.startsWith(".") || text === "undici-types");
+    const resolutions = resolve(files, path, ...rest);
+    return literals.map((literal) => resolutions[files.indexOf(literal)] ?? { resolvedModule: undefined });
+  };
+}
+
 /** Makes programs that do only the work that tslab asks for. */
 export function leanProgramFactory(typescript: TypeScript): ts.CreateProgram<ts.BuilderProgram> {
   return (rootNames, options, host, oldProgram, ...rest) => {
-    if (oldProgram === undefined) retainLibraryTypes(host as unknown as WatchHostInternals);
+    if (oldProgram === undefined) {
+      retainLibraryTypes(host as unknown as WatchHostInternals);
+      skipLookupsOfBuiltins(host!);
+    }
     const builder = typescript.createAbstractBuilder(rootNames, options, host, oldProgram, ...rest);
     const program = builder.getProgram();
     // tslab reads the names that a file declares, and binding finds them. A type checker also binds, but takes longer.

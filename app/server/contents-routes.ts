@@ -14,8 +14,8 @@ import { requestBody, queryChoice, routeParameter, queryField } from "./requests
 /** The body size limit for saving a file. A chapter with its outputs is below 2 MB, but pasted pictures add to that. */
 const maxSaveBytes = 64 * 1024 * 1024;
 
-/** Notifies open pages that a file has changed. `sourcePath` is the old path of a renamed file. */
-export type FileChangeNotifier = (action: "save" | "rename" | "delete", path: string, sourcePath?: string) => void;
+/** Notifies open pages that a file has changed. */
+export type FileChangeNotifier = (action: "save" | "rename" | "delete", path: string, renamedFrom?: string) => void;
 
 /** The file or checkpoint that a request's URL refers to. */
 interface Target {
@@ -86,9 +86,9 @@ const put: Handler = async ({ contents, notify }, request, reply) => {
   const { type, format, content, chunk } = fields;
   const save: SaveRequest = { type, format, content, base: baseHashOf(request, fields) };
   const isChunk = typeof chunk === "number";
-  const { model, created } = await (isChunk ? contents.saveChunk(path, chunk, save) : contents.save(path, save));
+  const { model, isNew } = await (isChunk ? contents.saveChunk(path, chunk, save) : contents.save(path, save));
   if (!isChunk || chunk === -1) notify("save", model.path);
-  reply.code(created ? 201 : 200);
+  reply.code(isNew ? 201 : 200);
   return setModelHeaders(reply, model, true);
 };
 

@@ -66,14 +66,14 @@ export class Contents {
     return entryKindOf((await this.paths.resolve(path, "read")).absolute);
   }
 
-  /** Writes a file or creates a folder. `created` is true if the path did not exist before. */
-  async save(path: string, request: SaveRequest): Promise<{ model: ContentsModel; created: boolean }> {
+  /** Writes a file or creates a folder. */
+  async save(path: string, request: SaveRequest): Promise<{ model: ContentsModel; isNew: boolean }> {
     const location = await this.paths.resolve(path, "write");
     const existingKind = await entryKindOf(location.absolute);
     if (request.type === "directory") {
       if (existingKind === "file") throw conflict(`"${path}" is a file, not a folder.`);
       await withHttpErrors(path, () => makeFolder(location.absolute));
-      return { model: await readModel(location, metadataQuery), created: existingKind === null };
+      return { model: await readModel(location, metadataQuery), isNew: existingKind === null };
     }
     if (request.type !== "file" && request.type !== "notebook") {
       throw badRequest(`The type must be "file", "notebook" or "directory", not ${JSON.stringify(request.type)}.`);
@@ -87,7 +87,7 @@ export class Contents {
     await this.write(location, withLineEndingsOf(oldBytes, bytes), request.base);
     return {
       model: await readModel(location, { ...hashOnlyQuery, type: request.type }),
-      created: existingKind === null,
+      isNew: existingKind === null,
     };
   }
 
@@ -99,7 +99,7 @@ export class Contents {
     path: string,
     chunkNumber: number,
     request: SaveRequest,
-  ): Promise<{ model: ContentsModel; created: boolean }> {
+  ): Promise<{ model: ContentsModel; isNew: boolean }> {
     const location = await this.paths.resolve(path, "write");
     if (request.type !== "file")
       throw badRequest(`Only a file can be uploaded in parts, not ${JSON.stringify(request.type)}.`);
@@ -114,7 +114,7 @@ export class Contents {
       if (chunkNumber !== -1) {
         return {
           model: await readModel({ ...location, absolute: uploadFile }, { ...metadataQuery, type: "file" }),
-          created: false,
+          isNew: false,
         };
       }
       if (isNotebook(path)) await requireNotebook(uploadFile);

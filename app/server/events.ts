@@ -16,14 +16,14 @@ export function eventRoutes(app: FastifyInstance): FileChangeNotifier {
     socket.on("error", () => socket.terminate());
     socket.on("close", () => listeners.delete(socket));
   });
-  return (action, path, sourcePath) => {
+  return (action, path, renamedFrom) => {
     const event = {
       schema_id: schema,
       __schema__: schema,
       __timestamp__: new Date().toISOString(),
       action,
       path,
-      ...(sourcePath === undefined ? {} : { source_path: sourcePath }),
+      ...(renamedFrom === undefined ? {} : { source_path: renamedFrom }),
     };
     for (const socket of listeners) {
       if (socket.bufferedAmount > maxUnsentBytes) socket.terminate();

@@ -5,9 +5,9 @@ import type { CodeFile } from "../../../lib/lines/model";
 /** The source maps and exports of emitted JavaScript. The maps stay unparsed JSON, since few are ever needed. */
 export interface EmitInfo {
   /** The source map from the CommonJS that runs to the ES module that the compiler emitted. */
-  readonly toModule: string;
+  readonly commonJsToModuleMap: string;
   /** The source map from the ES module to the TypeScript, in base64; undefined if the compiler produced none. */
-  readonly toSource: string | undefined;
+  readonly moduleToSourceMap: string | undefined;
   /** The exported names. A cell exports every name that it declares. */
   readonly exported: readonly string[];
 }

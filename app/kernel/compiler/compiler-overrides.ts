@@ -122,10 +122,9 @@ export class CompilerOverrides implements Overrides {
     const transformers = { before: [recordExports], after: [rewriteReexports] };
     const result = typescript.transpileModule(code, { ...options, compilerOptions, transformers });
     const outputText = result.outputText.replace(/\/\/# sourceMappingURL=\S+\s*$/, "");
-    // Two source maps: `toModule` leads from CommonJS to the ES module, and `toSource` from there to the TypeScript.
     this.#emitInfos.set(outputText, {
-      toModule: result.sourceMapText!,
-      toSource: mapMatch?.[1],
+      commonJsToModuleMap: result.sourceMapText!,
+      moduleToSourceMap: mapMatch?.[1],
       exported,
     });
     return { ...result, outputText };

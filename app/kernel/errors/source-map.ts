@@ -37,7 +37,7 @@ export class CellSourceMap {
   readonly #wrapperLines: number;
   readonly #instrumentedCode: string | undefined;
   /** The two maps, parsed on first use: from CommonJS to the ES module, and from that to the TypeScript. */
-  #maps: { readonly toModule: SourceMap; readonly toSource: SourceMap } | undefined;
+  #maps: { readonly commonJsToModuleMap: SourceMap; readonly moduleToSourceMap: SourceMap } | undefined;
 
   /**
    * @param wrapperLines the number of wrapper lines before the emitted code
@@ -51,15 +51,18 @@ export class CellSourceMap {
 
   /** The source position of a position in the JavaScript; undefined for generated code. */
   source(position: Position): Position | undefined {
-    const { toModule, toSource } = this.#emitInfo ?? {};
-    if (toModule === undefined || toSource === undefined) return undefined;
-    this.#maps ??= { toModule: parseSourceMap(toModule), toSource: parseSourceMap(decodeBase64(toSource)) };
+    const { commonJsToModuleMap, moduleToSourceMap } = this.#emitInfo ?? {};
+    if (commonJsToModuleMap === undefined || moduleToSourceMap === undefined) return undefined;
+    this.#maps ??= {
+      commonJsToModuleMap: parseSourceMap(commonJsToModuleMap),
+      moduleToSourceMap: parseSourceMap(decodeBase64(moduleToSourceMap)),
+    };
     const line = position.line - this.#wrapperLines;
     const linePrefix = this.#instrumentedCode?.split("\n")[line - 1]?.slice(0, position.column - 1);
     const column = linePrefix === undefined ? position.column : withoutCounters(linePrefix).length + 1;
-    const modulePosition = originalPosition(this.#maps.toModule, { line, column });
+    const modulePosition = originalPosition(this.#maps.commonJsToModuleMap, { line, column });
     const sourcePosition =
-      modulePosition === undefined ? undefined : originalPosition(this.#maps.toSource, modulePosition);
+      modulePosition === undefined ? undefined : originalPosition(this.#maps.moduleToSourceMap, modulePosition);
     if (sourcePosition === undefined || sourcePosition.line <= tslabPrefixLines) return undefined;
     return { line: sourcePosition.line - tslabPrefixLines, column: sourcePosition.column };
   }

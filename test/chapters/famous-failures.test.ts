@@ -107,7 +107,7 @@ test.each([
   [
     "figure-eight",
     "A crashes",
-    /^It still fails, at [\d.]+ ms: B leads term 4 without entry 1, which A has committed$/,
+    /^It still fails, at [\d.]+ ms: B leads term 4, but lacks the entry that A has committed at index 1$/,
   ],
   ["github", "office crashes", /^It still fails, at 510 ms: acknowledged but lost: "order 3"/],
   ["kafka", "Ann crashes", /^It still fails, at 450 ms: acknowledged but lost: "order 2", "order 3"$/],

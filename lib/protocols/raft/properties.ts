@@ -95,7 +95,7 @@ function findMissingEntry(leader: RaftState, other: RaftState): string | undefin
   if (leader.role !== "leader" || leader.currentTerm < other.currentTerm) return undefined;
   const missing = Math.min(compare(leader.log, other.log).firstDifference, lastIndex(leader.log) + 1);
   if (missing > other.commitIndex) return undefined;
-  return `${leader.self} leads term ${leader.currentTerm} without entry ${missing}, which ${other.self} has committed`;
+  return `${leader.self} leads term ${leader.currentTerm}, but lacks the entry that ${other.self} has committed at index ${missing}`;
 }
 
 /** Whatever a server has committed in a term, the leaders of that term and of later ones hold. */

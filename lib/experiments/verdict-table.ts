@@ -49,6 +49,7 @@ const verdictTableOptions = {
 
 type CheckerResult<Value extends Data> =
   | Exploration
+  | Readonly<Record<string, Exploration>>
   | DeclaredCheck
   | readonly RemovedPart[]
   | ContractReport
@@ -77,8 +78,9 @@ interface Findings {
 
 /**
  * Draws what holds and what breaks, and within which bounds. It takes a result of `explore`, `checkContract` (or its
- * `parts`, as a folded table), `knockOut`, `endings`, `crashEverywhere` or `checkSeeds`. In the course's page, a click
- * on a failure plays its run.
+ * `parts`, as a folded table), `knockOut`, `endings`, `crashEverywhere` or `checkSeeds`. To compare variants, give it
+ * an object with a result of `explore` under each variant's name. In the course's page, a click on a failure plays its
+ * run.
  * @throws OptionError for any other value, or an option that is not allowed
  * @example
  * const ring = explore({ protocol: changRoberts({ members: 3 }) });
@@ -113,8 +115,14 @@ class UnmarkedVerdict extends TableVerdict {
   }
 }
 
+function isComparison(result: object): result is Readonly<Record<string, Exploration>> {
+  const searches: readonly unknown[] = Array.isArray(result) ? [] : Object.values(result);
+  return searches.length > 0 && searches.every((search) => "verdicts" in Object(search));
+}
+
 function findingsOf(result: CheckerResult<Data>, options: VerdictTableOptions): Findings {
   if (typeof result === "object" && result !== null) {
+    if (isComparison(result)) return ofComparison(result);
     if (Array.isArray(result) && result.every((part) => part?.exploration)) return ofParts(result);
     if ("verdicts" in result) return ofExploration(result);
     if ("switchedOff" in result) return ofCard(result);
@@ -197,6 +205,20 @@ function ofParts(parts: readonly RemovedPart[]): Findings {
       (part) => `${markOf(part).trim()} ${part.exploration.bounds!.replace(/ Switched off: .*/, "")}`,
     ),
     fold: "What each part is for",
+  };
+}
+
+/** A row for each variant. Bounds that all variants share are stated once. */
+function ofComparison(searches: Readonly<Record<string, Exploration>>): Findings {
+  const variants = Object.entries(searches).map(([name, search]) => ({ name, search, notes: notesOn(search) }));
+  const shared = variants[0]!.notes.filter((note) => variants.every(({ notes }) => notes.includes(note)));
+  const own = variants.flatMap(({ name, notes }) =>
+    notes.filter((note) => !shared.includes(note)).map((note) => `${name}: ${note}`),
+  );
+  return {
+    head: "with",
+    rows: variants.map(({ name, search }) => summarise(name, search, true)),
+    notes: [...shared, ...own],
   };
 }
 

@@ -1,7 +1,12 @@
 import type { Edit } from "../edits";
 
 export const edits: Edit[] = [
-  { invited: "crashes-explained", cell: "crashes", replace: [["slider(4,", "slider(6,"]], shows: /db\.save +18, 18/ },
+  {
+    invited: "crashes-explained",
+    cell: "crashes",
+    replace: [["slider(4,", "slider(6,"]],
+    shows: /db\.save, and ends with count: 18/,
+  },
   {
     invited: "card-explained",
     cell: "card",

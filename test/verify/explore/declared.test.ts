@@ -97,6 +97,14 @@ test("the drawing has the verdict, the bounds that defaults hide, and the failin
   expect(String(cutShort)).not.toContain("✓");
 });
 
+test("a comparison has a row for each variant, and states shared bounds once", () => {
+  const [calm, crashing] = [{}, faults].map((bounds) => explore({ protocol: system, ...options, faults: bounds }));
+  expect(String(verdictTable({ calm: calm!, crashing: crashing! }))).toMatch(
+    /calm +✓ nothing breaks.*\ncrashing +✗ it is 3 .*\ncalm: Bounds: no crashes.*\ncrashing: Bounds: at most 1 crash/,
+  );
+  expect(String(verdictTable({ one: calm!, other: calm! })).match(/^.*Bounds/gm)).toEqual(["Bounds"]);
+});
+
 test("the drawing takes the result of every checker, and nothing else", () => {
   const ends = endings(system, { crashes: 1 }, measure);
   expect(String(verdictTable(ends, { expected: [2] }))).toMatch(/2 +✓ right\n4 +✗ wrong\n.*crash and restart of ann/);

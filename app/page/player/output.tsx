@@ -94,6 +94,12 @@ function revealIfPresenting(container: HTMLElement, player: PagePlayer): void {
   if (document.querySelector("[data-presenting]")) scrollPlayerIntoView(container, player, "bottom");
 }
 
+/** A player whose lower half is below the window would play out of sight. */
+function revealIfCutOff(container: HTMLElement, player: PagePlayer): void {
+  const middle = (container.getBoundingClientRect().top + player.bottom) / 2;
+  if (middle > innerHeight) scrollPlayerIntoView(container, player, "top");
+}
+
 /** Reads a run's model, and imports the modules that play it. */
 async function loadPlayer(value: Properties["value"]) {
   const [playerModule, { readModel }] = await Promise.all([
@@ -145,6 +151,7 @@ function usePlayer(
       const hooks = {
         ...codeHooks,
         onKeyHandled,
+        onPlay: () => revealIfCutOff(container.current!, mounted!),
         ...(whatIf ? { ...whatIfHooks(model, whatIf), onTargetClick } : {}),
       };
       // A what-if request may rerun the cell, which gives the same run another name. The key "" has the latest state.

@@ -479,6 +479,11 @@ export class PagePlayer extends Player {
     super.pause();
   }
 
+  protected override toggle(): void {
+    super.toggle();
+    if (this.frame !== undefined) this.hooks.onPlay?.();
+  }
+
   protected override play(): void {
     const { steps, beyond } = this.model;
     if (this.eventCount === undefined || this.index < steps.length - 1) return super.play();

@@ -24,6 +24,8 @@ export interface PlayerHooks {
   readonly onToggleCode?: () => void;
   /** Called after the player has handled a key. */
   readonly onKeyHandled?: () => void;
+  /** Called when the reader has started playback. */
+  readonly onPlay?: () => void;
 }
 
 type BySide<Value> = { readonly [side in RunSide]?: Value | undefined };

@@ -4,6 +4,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest
 import { makeCourse, type CourseFolder } from "../../browser/course";
 import {
   cellOf,
+  chooseForCell,
   ended,
   launch,
   newContext,
@@ -137,8 +138,7 @@ test("a name whose declaration was renamed or deleted is gone, as after a restar
   await type(page, "a", "let a = 1;");
   await run(page, "c");
   expect(await shown(page, "c")).toBe("c/2");
-  await cellOf(page, "b").focus();
-  for (const key of ["d", "d"]) await page.keyboard.press(key);
+  await chooseForCell(page, "b", "Delete");
   await poll(() => cellOf(page, "b").count()).toBe(0);
   await run(page, "c");
   expect(await shown(page, "c")).toMatch(/Cannot find name .b./);

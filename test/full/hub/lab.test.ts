@@ -54,7 +54,13 @@ const read = (path: string): string => readFileSync(join(folder, path), "utf8");
 const shown = (text: string | RegExp): Locator => page.getByText(text).filter({ visible: true }).first();
 const command = (id: string, args = {}): Promise<unknown> =>
   page.evaluate(`jupyterapp.commands.execute("${id}", ${JSON.stringify(args)}).then(() => null)`);
-const idle = (): Promise<void> => shown("TypeScript | Idle").waitFor(patience);
+
+/** The status bar still describes the previous notebook for a moment, so this also asks the current one. */
+async function idle(): Promise<void> {
+  await shown("TypeScript | Idle").waitFor(patience);
+  const status = "jupyterapp.shell.currentWidget.sessionContext.session?.kernel?.status";
+  await expect.poll(() => page.evaluate(status), patience).toBe("idle");
+}
 
 async function run(code: string): Promise<void> {
   await page.locator(".jp-CodeCell .cm-content", { hasText: code }).click();

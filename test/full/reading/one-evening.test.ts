@@ -1,9 +1,20 @@
 /** The route "One evening" leads through its steps in one tab, and remembers how far the reader is. */
+import type { Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
 import { eveningTour } from "../../../app/course/evening-tour";
 import { copyOfTheCourse } from "../../browser/course";
-import { launch, newContext, open, poll, scrollTo, serve } from "../../browser/harness";
-import { isInWindow } from "../../browser/player-parts";
+import { cellOf, launch, newContext, open, poll, scrollTo, serve } from "../../browser/harness";
+import { buttonOf, isInWindow } from "../../browser/player-parts";
+
+/** Play brings the first player's drawing into the window, even if only its button was there. */
+async function expectPlayInSight(page: Page): Promise<void> {
+  const player = cellOf(page, "quiet-day");
+  await scrollTo(player);
+  await buttonOf(player, "Play").evaluate((button) => button.scrollIntoView({ block: "end" }));
+  expect(await isInWindow(player.locator(".dlm-stage"))).toBe(false);
+  await buttonOf(player, "Play").click();
+  await poll(() => isInWindow(player.locator(".dlm-stage"))).toBe(true);
+}
 
 test("on a phone, from the first screen to the last step", async () => {
   const { stops, furtherReading: next } = eveningTour;
@@ -23,19 +34,28 @@ test("on a phone, from the first screen to the last step", async () => {
   expect(await isInWindow(entrance)).toBe(true);
   await entrance.click();
   await page.getByRole("link", { name: "Start with step 1" }).click();
-  for (const [step, { chapter }] of stops.entries()) {
+  for (const [step, { chapter, endHeading }] of stops.entries()) {
     await page.waitForURL(`**/${chapter}.html#*`);
     await poll(() => page.locator(".evening-badge").innerText()).toBe(`${step + 1} of ${stops.length}`);
     expect(await page.locator(".toolbar").evaluate((bar) => bar.scrollWidth)).toBeLessThanOrEqual(390);
+    if (step === 0) await expectPlayInSight(page);
     if (step === 2) {
       await page.locator(".evening-badge").click();
       await poll(() => page.getByText("✓ done").count()).toBe(2);
       await page.getByRole("link", { name: "Continue with step 3" }).click();
     }
     const end = page.getByRole("link", { name: `step ${step + 1} of ${stops.length} ends here` });
+    const endOfStep = page.getByRole("navigation", { name: `end of step ${step + 1}` });
+    await endOfStep.waitFor();
+    // Each passage ends with the result of a prediction, and offers no way past it.
+    if (endHeading !== null) {
+      expect([await endOfStep.innerText(), await end.count()]).toEqual([expect.stringContaining("answer or skip"), 0]);
+      await endOfStep.locator("xpath=preceding-sibling::details[@class='held-back'][1]").getByText("Skip").click();
+    }
     await scrollTo(end);
     await end.click();
   }
   await page.getByText(`You have finished all ${stops.length} steps.`).waitFor();
+  expect(await isInWindow(page.getByRole("link", { name: next[0]!.title }))).toBe(true);
   expect([context.pages().length, faults]).toEqual([1, []]);
 });

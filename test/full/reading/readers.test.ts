@@ -108,6 +108,8 @@ describe("through a translator", () => {
   });
 });
 
+const focusedCell = (page: Page): Promise<unknown> => page.evaluate("document.activeElement.dataset.cell");
+
 /** A key as an input method reports it. */
 const compose = (page: Page, key: string): Promise<void> =>
   page.evaluate(`document.activeElement.dispatchEvent(new KeyboardEvent("keydown",
@@ -133,10 +135,11 @@ describe("with an input method", () => {
   test("its keys are no commands for a cell", async () => {
     const { page } = await open(context, server, chapter);
     await cellOf(page, "first").focus();
-    const count = await page.locator("[data-cell]").count();
-    await compose(page, "b");
+    await compose(page, "j");
     await page.waitForTimeout(100);
-    expect(await page.locator("[data-cell]").count()).toBe(count);
+    expect(await focusedCell(page)).toBe("first");
+    await page.keyboard.press("j");
+    await poll(() => focusedCell(page)).toBe("print");
   });
 });
 
@@ -146,17 +149,15 @@ const pressOther = (page: Page, key: string, code: string, ctrlKey = false): Pro
     ${JSON.stringify({ key, code, ctrlKey, bubbles: true, cancelable: true })}))`);
 
 test.each([
-  ["Russian", "ы", "и", "л"],
-  ["Greek", "σ", "β", "κ"],
-])("on a %s keyboard, keys work by their places", async (_, s, b, k) => {
+  ["Russian", "ы", "о", "л"],
+  ["Greek", "σ", "ξ", "κ"],
+])("on a %s keyboard, keys work by their places", async (_, s, j, k) => {
   const { page } = await open(context, server, chapter);
   await cellOf(page, "first").focus();
-  const count = await page.locator("[data-cell]").count();
   // False: the page has taken the key, and the browser does not save the web page.
   expect(await pressOther(page, s, "KeyS", true)).toBe(false);
-  await pressOther(page, b, "KeyB");
-  await poll(() => page.locator("[data-cell]").count()).toBe(count + 1);
-  await page.keyboard.press("Escape");
+  await pressOther(page, j, "KeyJ");
+  await poll(() => focusedCell(page)).toBe("print");
   expect(await pressOther(page, k, "KeyK", true)).toBe(false);
   await page.getByRole("combobox", { name: /^Search/ }).waitFor();
 });

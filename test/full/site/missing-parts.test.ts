@@ -6,7 +6,17 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Browser, BrowserContext, Page, Route } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { cellOf, editorOf, launch, outputOf, poll, run, textOf, type as typeInto } from "../../browser/harness";
+import {
+  cellOf,
+  editorOf,
+  launch,
+  openDeeperSections,
+  outputOf,
+  poll,
+  run,
+  textOf,
+  type as typeInto,
+} from "../../browser/harness";
 import { sharedSite } from "../../browser/shared-site";
 import { serveFolder, type StaticServer } from "../../browser/static-server";
 
@@ -90,6 +100,7 @@ test.each(["05-two-generals", "06-failure-detection"])("%s keeps the room that i
   await page.route(/\/parts\/page-player-\w+\.js/, (route) => void held.push(route));
   await page.goto(`${server.address}${id}.html`, { waitUntil: "domcontentloaded" });
   await isLive();
+  await openDeeperSections(page);
   const player = page.locator(".player-output").first();
   // The live chapter may still take the place of the one that came with the page.
   await poll(async () => {

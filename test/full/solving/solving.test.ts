@@ -69,6 +69,11 @@ async function picture(page: Page, name: string): Promise<void> {
 const verdictIs = (page: Page, words: RegExp): Promise<void> =>
   exerciseOf(page).locator(".verdict").filter({ hasText: words }).waitFor({ timeout: 30_000 });
 
+/** Only the first failure is open, and it is an example. One of the others has the run that is drawn. */
+async function openAllFailures(page: Page): Promise<void> {
+  for (const why of await exerciseOf(page).getByText("Why?", { exact: true }).all()) await why.click();
+}
+
 /** Whether a reader sees its first line: below the bar at the top, above the window's end. */
 async function isInView(element: Locator): Promise<boolean> {
   const box = await element.boundingBox();
@@ -111,8 +116,7 @@ describe("an exercise in the page", () => {
     await page.keyboard.press("ControlOrMeta+Enter");
     await verdictIs(page, /^[1-9]\d* of 11 points/);
     const run = exerciseOf(page).getByRole("group", { name: "The smallest run that shows the problem" });
-    // Only the first failure is open, and it is an example. One of the others has the run that is drawn.
-    for (const why of await exerciseOf(page).getByText("Why?", { exact: true }).all()) await why.click();
+    await openAllFailures(page);
     const player = run.locator(".player-host");
     await touchPlayer(player);
     // It begins at its end, where the row is wrong.
@@ -202,6 +206,7 @@ describe("an exercise in the page", () => {
     await write(page, mutant);
     await check(page).click();
     await verdictIs(page, /of 11 points/);
+    await openAllFailures(page);
     await exerciseOf(page).locator(".player-host").waitFor();
     expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
     await picture(page, "phone-dark");

@@ -53,12 +53,15 @@ function Cells({ chapter }: { chapter: OpenChapter }): JSX.Element {
   const blockerByCell = chapter.hiddenCells.hiddenBy.value;
   const linkedCodeAnchor = (cellEntries.find(({ id }) => id === linkedCode?.anchorCellId) ?? cellEntries.at(-1))?.id;
   const stepEnds = eveningStepEnds(chapter);
-  const endOfStepAt = (id: string): JSX.Element | null =>
-    stepEnds.includes(id) ? <EndOfStep step={stepEnds.indexOf(id)} /> : null;
   const deeperSectionOf = chapter.hiddenCells.deeperSectionOf.value;
+  const endOfStepAt = ({ id, position }: (typeof cellEntries)[number]): JSX.Element | null => {
+    if (!stepEnds.includes(id)) return null;
+    const lastOfStep = cellEntries.slice(0, position).findLast((entry) => !deeperSectionOf.has(entry.id));
+    return <EndOfStep step={stepEnds.indexOf(id)} isHeldBack={blockerByCell.has(lastOfStep?.id ?? "")} />;
+  };
   const renderCell = ({ key, id, position }: (typeof cellEntries)[number]): JSX.Element => (
     <Fragment key={key}>
-      {deeperSectionOf.get(id)?.cells[0]?.id === id ? null : endOfStepAt(id)}
+      {deeperSectionOf.get(id)?.cells[0]?.id === id ? null : endOfStepAt({ key, id, position })}
       <CellView chapter={chapter} id={id} position={position} />
       {chapter.id === galleryId ? <GalleryCellFooter chapter={chapter} id={id} /> : null}
       {linkedCode !== null && id === linkedCodeAnchor ? (
@@ -85,7 +88,7 @@ function Cells({ chapter }: { chapter: OpenChapter }): JSX.Element {
         if (section.cells[0]!.id !== entry.id) return null;
         return (
           <Fragment key={`deeper ${entry.key}`}>
-            {endOfStepAt(entry.id)}
+            {endOfStepAt(entry)}
             <Deeper section={section}>
               {cellEntries.slice(entry.position, entry.position + section.cells.length).map(renderOrHold)}
             </Deeper>

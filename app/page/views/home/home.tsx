@@ -70,7 +70,7 @@ function Beginning({ chapters }: { chapters: readonly Chapter[] }): JSX.Element 
       <span class="continue-words">
         <small>Start here</small>
         <strong>{eveningTour.title}</strong>
-        <em>A guided route through the course, in {eveningTour.stops.length} short steps.</em>
+        <em>A guided route through the course, in {eveningTour.stops.length} steps.</em>
       </span>
       <Icon name="arrow" />
     </a>

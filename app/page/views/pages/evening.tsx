@@ -49,13 +49,21 @@ function StepCard({
   );
 }
 
-/** The card that a chapter shows at the end of a step. */
-export function EndOfStep({ step }: { step: number }): JSX.Element {
+/**
+ * The card that a chapter shows at the end of a step.
+ * @param isHeldBack whether a question hides the step's last cells, which the card would lead the reader past
+ */
+export function EndOfStep({ step, isHeldBack }: { step: number; isHeldBack: boolean }): JSX.Element {
+  const stepName = `${eveningTour.title}: step ${step + 1} of ${stops.length}`;
   return (
     <nav class="evening-end" aria-label={`${eveningTour.title}: end of step ${step + 1}`}>
-      <StepCard step={step + 1} completedStep={step}>
-        {eveningTour.title}: step {step + 1} of {stops.length} ends here
-      </StepCard>
+      {isHeldBack ? (
+        <p class="soft">{stepName} goes on when you answer or skip the question above.</p>
+      ) : (
+        <StepCard step={step + 1} completedStep={step}>
+          {stepName} ends here
+        </StepCard>
+      )}
       <button type="button" class="link" onClick={() => goToStep(null)}>
         Leave the route and read on
       </button>
@@ -73,15 +81,37 @@ export function EveningBadge(): JSX.Element {
   );
 }
 
+/** What the evening has taught, and where to go on. */
+function Ending(): JSX.Element {
+  return (
+    <>
+      <p>{eveningTour.ending}</p>
+      <ul>
+        {eveningTour.furtherReading.map(({ chapter, target, title, description }) => (
+          <li key={title}>
+            <a href={addressOf(chapter, target)} onClick={() => goToStep(null)}>
+              {title}
+            </a>
+            . {description}
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
 /** The route's overview page. `onMenu` opens the side bar on a narrow screen. */
 export function Evening({ onMenu }: { onMenu: () => void }): JSX.Element {
   const { current: currentStep, done: doneSteps } = eveningProgress.value;
   const nextStep = currentStep ?? stops.findIndex((_, step) => !doneSteps.includes(step));
   const minutesLeft = stops.reduce((sum, stop, step) => sum + (doneSteps.includes(step) ? 0 : stop.minutes), 0);
+  const isFinished = nextStep < 0;
   return (
     <PlainPage name="evening" title={eveningTour.title} onMenu={onMenu}>
-      <p>{nextStep < 0 ? `You have finished all ${stops.length} steps.` : eveningTour.summary}</p>
-      {nextStep < 0 ? null : (
+      <p>{isFinished ? `You have finished all ${stops.length} steps.` : eveningTour.summary}</p>
+      {isFinished ? (
+        <Ending />
+      ) : (
         <StepCard step={nextStep}>
           {nextStep === 0 ? "Start" : "Continue"} with step {nextStep + 1} · {minutesLeft} minutes to go
         </StepCard>
@@ -100,17 +130,7 @@ export function Evening({ onMenu }: { onMenu: () => void }): JSX.Element {
           </li>
         ))}
       </ol>
-      <p>{eveningTour.ending}</p>
-      <ul>
-        {eveningTour.furtherReading.map(({ chapter, target, title, description }) => (
-          <li key={title}>
-            <a href={addressOf(chapter, target)} onClick={() => goToStep(null)}>
-              {title}
-            </a>
-            . {description}
-          </li>
-        ))}
-      </ul>
+      {isFinished ? null : <Ending />}
     </PlainPage>
   );
 }

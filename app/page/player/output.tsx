@@ -94,10 +94,10 @@ function revealIfPresenting(container: HTMLElement, player: PagePlayer): void {
   if (document.querySelector("[data-presenting]")) scrollPlayerIntoView(container, player, "bottom");
 }
 
-/** A player whose lower half is below the window would play out of sight. */
+/** A player with a quarter or more of its height below the window would play out of sight. */
 function revealIfCutOff(container: HTMLElement, player: PagePlayer): void {
-  const middle = (container.getBoundingClientRect().top + player.bottom) / 2;
-  if (middle > innerHeight) scrollPlayerIntoView(container, player, "top");
+  const height = player.bottom - container.getBoundingClientRect().top;
+  if (player.bottom - innerHeight >= height / 4) scrollPlayerIntoView(container, player, "top");
 }
 
 /** Reads a run's model, and imports the modules that play it. */

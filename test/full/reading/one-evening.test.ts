@@ -1,5 +1,5 @@
 /** The route "One evening" leads through its steps in one tab, and remembers how far the reader is. */
-import type { Page } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
 import { eveningTour } from "../../../app/course/evening-tour";
 import { copyOfTheCourse } from "../../browser/course";
@@ -14,6 +14,15 @@ async function expectPlayInSight(page: Page): Promise<void> {
   expect(await isInWindow(player.locator(".dlm-stage"))).toBe(false);
   await buttonOf(player, "Play").click();
   await poll(() => isInWindow(player.locator(".dlm-stage"))).toBe(true);
+}
+
+/** A result may hold a further question. */
+async function skipQuestionsBefore(endOfStep: Locator, end: Locator): Promise<void> {
+  const heldBack = endOfStep.locator("xpath=preceding-sibling::details[@class='held-back'][1]");
+  const question = await heldBack.getAttribute("data-question");
+  await heldBack.getByText("Skip").click();
+  await endOfStep.page().locator(`[data-question="${question}"]`).waitFor({ state: "detached" });
+  if ((await end.count()) === 0) await skipQuestionsBefore(endOfStep, end);
 }
 
 test("on a phone, from the first screen to the last step", async () => {
@@ -50,7 +59,7 @@ test("on a phone, from the first screen to the last step", async () => {
     // Each passage ends with the result of a prediction, and offers no way past it.
     if (endHeading !== null) {
       expect([await endOfStep.innerText(), await end.count()]).toEqual([expect.stringContaining("answer or skip"), 0]);
-      await endOfStep.locator("xpath=preceding-sibling::details[@class='held-back'][1]").getByText("Skip").click();
+      await skipQuestionsBefore(endOfStep, end);
     }
     await scrollTo(end);
     await end.click();

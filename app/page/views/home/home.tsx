@@ -70,7 +70,7 @@ function Beginning({ chapters }: { chapters: readonly Chapter[] }): JSX.Element 
       <span class="continue-words">
         <small>Start here</small>
         <strong>{eveningTour.title}</strong>
-        <em>A guided route through the course, in {eveningTour.stops.length} steps.</em>
+        <em>A guided route of {eveningTour.stops.length} steps through the course.</em>
       </span>
       <Icon name="arrow" />
     </a>

@@ -471,17 +471,13 @@ export class PagePlayer extends Player {
   protected override toggle(): void {
     if (this.partLoader.pendingRequest?.autoplay) this.pause();
     else super.toggle();
+    if (this.frame !== undefined) this.hooks.onPlay?.();
   }
 
   protected override pause(): void {
     this.partLoader.pause();
     this.controls.showPlaying(false);
     super.pause();
-  }
-
-  protected override toggle(): void {
-    super.toggle();
-    if (this.frame !== undefined) this.hooks.onPlay?.();
   }
 
   protected override play(): void {

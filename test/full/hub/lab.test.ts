@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Locator, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from "vitest";
 import { freePorts } from "../../../app/kernel/protocol/connection";
 import { formatNotebook, parseNotebook } from "../../../app/notebook/nbformat";
 import { canonicalNotebook } from "../../../app/notebook/canonical";
@@ -59,7 +59,7 @@ const command = (id: string, args = {}): Promise<unknown> =>
 async function idle(): Promise<void> {
   await shown("TypeScript | Idle").waitFor(patience);
   const status = "jupyterapp.shell.currentWidget.sessionContext.session?.kernel?.status";
-  await expect.poll(() => page.evaluate(status), patience).toBe("idle");
+  await vi.waitUntil(async () => (await page.evaluate(status)) === "idle", patience);
 }
 
 async function run(code: string): Promise<void> {

@@ -9,7 +9,7 @@ import { addressOf } from "../../state/navigation/route";
 import { LoadErrorBanner } from "../chapter/banners";
 import { Icon } from "../common/icons";
 import { CalibrationSection } from "./calibration";
-import style from "./calibration.css" with { type: "text" };
+import style from "./predictions.css" with { type: "text" };
 
 /** The answered predictions with their correct answers, or an error message; null while loading. */
 type LoadResult = readonly SettledPrediction[] | { readonly failed: string } | null;

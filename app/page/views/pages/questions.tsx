@@ -7,6 +7,7 @@ import { countQuestions, filterQuestions, questionsBySubject, type Subject } fro
 import { addressOfEntry } from "../../state/navigation/address";
 import { LoadErrorBanner } from "../chapter/banners";
 import { PlainPage } from "./plain-page";
+import style from "./questions.css" with { type: "text" };
 
 /** The questions, or an error message; null while loading. */
 type LoadResult = ReturnType<typeof questionsBySubject> | { readonly failed: string } | null;
@@ -97,6 +98,7 @@ export function Questions({ onMenu }: { onMenu: () => void }): JSX.Element {
   useEffect(load, []);
   return (
     <PlainPage name="questions" title="Questions and answers" isBusy={result === null} onMenu={onMenu}>
+      <style>{style}</style>
       <p class="soft">A short answer takes five minutes, and shows its reason in a run that you can change.</p>
       {result === null ? null : "failed" in result ? (
         <LoadErrorBanner subject="The questions" reason={result.failed} load={load} />

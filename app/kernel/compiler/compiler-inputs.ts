@@ -98,5 +98,5 @@ export function importsOtherFiles(typescript: TypeScript, text: string): boolean
     if (name !== undefined && typescript.isStringLiteralLike(name) && !isInFingerprint(name.text)) return true;
     typescript.forEachChild(node, (child) => void nodes.push(child));
   }
-  return file.referencedFiles.length + file.typeReferenceDirectives.length > 0;
+  return file.referencedFiles.length > 0 || file.typeReferenceDirectives.some(({ fileName }) => fileName !== "node");
 }

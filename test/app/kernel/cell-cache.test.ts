@@ -175,6 +175,8 @@ test.each([
   ['import mine = require("./mine");', true],
   ['declare module "./mine" {}', true],
   ['/// <reference path="mine.d.ts" />', true],
+  ['/// <reference types="mine" />', true],
+  ['/// <reference types="node" />', false],
 ])("%s imports other files: %s", (text, expected) => {
   expect(importsOtherFiles(typescript, text)).toBe(expected);
 });

@@ -3,7 +3,7 @@
  *
  * `--root <folder>` says where cells run (default: as for a notebook in the current folder, where Jupyter starts us),
  * `--parent-pipe <fd>` names a pipe that ends when the parent dies, `--stock` runs unchanged tslab instead.
- * The compiler loads at once, unless `--notebook <path>` names a chapter whose cells are all in the cache. Then, and
+ * The compiler loads at once, unless `--notebook <path>` names a file whose cells are all in the cache. Then, and
  * with `--no-warm-up`, it loads when it is first needed.
  * This file is also the entry point of the kernel's second thread, which owns the sockets.
  */

@@ -1,5 +1,5 @@
 // Starts the course's server, and cleans up its kernels however the process exits.
-import { lstatSync, rmSync } from "node:fs";
+import { existsSync, lstatSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import type { FastifyInstance } from "fastify";
 import { errorCode, removeTemporaryFiles } from "../work/disk/files";
@@ -107,14 +107,23 @@ interface KernelProcesses {
   killAll(): void;
 }
 
+/** The file that a page shows for a path: the learner's copy of a chapter, their own notebook, or the course's. */
+function notebookFile({ root, learner }: Settings, apiPath = ""): string | undefined {
+  const name = /^notebooks\/([\w-]+\.ipynb)$/.exec(apiPath)?.[1];
+  const folders = [join(learner, copiesFolder), join(learner, "notebooks"), join(root, "notebooks")];
+  return name && folders.map((folder) => join(folder, name)).find((path) => existsSync(path));
+}
+
 /** Starts and kills kernel processes. Their module, with ZeroMQ, is imported lazily so as not to delay the page. */
-function kernelProcesses(root: string, encrypted: boolean): KernelProcesses {
+function kernelProcesses(settings: Settings): KernelProcesses {
+  const root = workingFolder({ course: settings.root, learner: settings.learner });
+  const encrypted = settings.socket !== null;
   let kill = (): void => {};
   return {
-    start: async (notebookPath) => {
+    start: async (apiPath) => {
       const { killAllKernels, RunningKernel } = await import("../kernel/client/running-kernel");
       kill = killAllKernels;
-      return RunningKernel.start({ kernel: "course", root, encrypted, notebookPath });
+      return RunningKernel.start({ kernel: "course", root, encrypted, notebookPath: notebookFile(settings, apiPath) });
     },
     killAll: () => kill(),
   };
@@ -130,10 +139,7 @@ export async function startServer(options: StartServerOptions): Promise<CourseSe
   const log = (line: string): void => {
     if (options.quiet !== true) console.log(line);
   };
-  const processes = kernelProcesses(
-    workingFolder({ course: settings.root, learner: settings.learner }),
-    settings.socket !== null,
-  );
+  const processes = kernelProcesses(settings);
   const kernels = new Kernels(processes.start);
   let security: Security | null = null;
   const app = await createApp({

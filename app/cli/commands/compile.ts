@@ -44,14 +44,16 @@ async function compile({ root, out, error }: Context): Promise<void> {
   const onCell = (index: number, count: number): void =>
     count < cellCounts[index]! ? progress.update(index, paths[index]!, count, "") : progress.markFinished(index);
   // `distlab run` ends each notebook with a cell of its own.
-  const withLastCell = notebooks.map((cells) => [...cells, waitForTimersCode]);
-  const storedCounts = await fillCourseCache(root, withLastCell, onCell).finally(() => progress.end());
+  const code = notebooks.map((cells, index) => ({
+    cells: [...cells, waitForTimersCode],
+    mode: statSync(paths[index]!).mode,
+  }));
+  const results = await fillCourseCache(root, code, onCell).finally(() => progress.end());
   let total = 0;
-  for (const [index, count] of cellCounts.entries()) {
-    const stored = Math.min(storedCounts[index]!, count);
-    total += stored;
-    if (stored < count)
-      out.line(`${basename(paths[index]!)}: only ${stored} of ${formatCount(count, "code cell")} can be cached.`);
+  for (const [index, { cellCount, obstacle }] of results.entries()) {
+    total += Math.min(cellCount, cellCounts[index]!);
+    if (cellCount < cellCounts[index]!)
+      out.line(`${basename(paths[index]!)} is stored only in part. Code cell ${cellCount + 1} ${obstacle}`);
   }
   out.line(`${formatCount(total, "compiled cell")} in ${courseCacheFolder(root)}`);
 }

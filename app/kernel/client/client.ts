@@ -20,7 +20,7 @@ export interface StartOptions {
   readonly kernel?: KernelKind;
   /** The folder from which cells import and in which they run. Default: the course's root. */
   readonly cwd?: string;
-  /** The notebook that the kernel is for. A cached chapter's cells then run in any order without the compiler. */
+  /** The file of the kernel's notebook; absolute. Its cached cells then run in any order without the compiler. */
   readonly notebookPath?: string;
   /** Environment variables for the kernel, in addition to this process's. */
   readonly env?: { readonly [name: string]: string };

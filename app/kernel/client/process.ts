@@ -17,9 +17,9 @@ export interface KernelProcessOptions {
   readonly root: string;
   /** The connection file's path; absolute. */
   readonly connectionFile: string;
-  /** The path of the notebook that the page has opened. */
+  /** The file of the notebook that the page has opened; absolute. */
   readonly notebookPath?: string | undefined;
-  /** Whether to load the compiler at once if the notebook is not a cached chapter. Default true. */
+  /** Whether to load the compiler at once if the notebook is not in the cache. Default true. */
   readonly warmUp?: boolean;
   /** Environment variables for the kernel, in addition to this process's. */
   readonly env?: { readonly [name: string]: string };
@@ -61,9 +61,7 @@ export class KernelProcess {
       options.connectionFile,
     ];
     if (options.kernel === "stock") args.push("--stock");
-    // Only a chapter's file name matters, and not every text can be an argument.
-    const chapter = /(?:^|\/)([\w-]{1,200}\.ipynb)$/.exec(options.notebookPath ?? "")?.[1];
-    if (chapter !== undefined) args.push(`--notebook=${chapter}`);
+    if (options.notebookPath !== undefined) args.push(`--notebook=${options.notebookPath}`);
     if (options.warmUp === false) args.push("--no-warm-up");
     this.#child = spawn(process.execPath, [...args, "--parent-pipe", String(parentPipe)], {
       cwd: options.root,

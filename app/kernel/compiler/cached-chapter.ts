@@ -1,10 +1,8 @@
-/** The chapter that a kernel is for, as far as the cell cache holds it. */
-import { readFileSync } from "node:fs";
-import { basename, join } from "node:path";
-import { courseRoot } from "../../course/paths";
+/** The notebook that a kernel is for, as it was at the kernel's start, and as far as the cell cache holds it. */
+import { readFileSync, statSync } from "node:fs";
 import { parseNotebook } from "../../notebook/nbformat";
 import { tryOrUndefined, type CellCache } from "./cell-cache";
-import type { PreparedCell } from "./compiled-cell";
+import type { CompiledCell, PreparedCell } from "./compiled-cell";
 import { findChapterCell, type ChapterCell } from "./compiled-chapter";
 
 /** The code of a notebook's cells as the page runs it. Blank cells never run. */
@@ -14,34 +12,54 @@ export function readCodeCells(path: string): string[] {
   return sources.filter((code) => code.trim() !== "");
 }
 
+/** A larger file is not read, since that would delay the kernel's start. */
+const maxNotebookBytes = 5e6;
+/** Matches the name in a line of declarations, other than an import. */
+const declaredNamePattern = /(?<=^(?:export )?(?:declare (?:abstract |const )?\w+|type|interface) )[\p{L}\p{N}_$]+/gmu;
+
+/** Whether a cell gives a new meaning to a name. What the name means then depends on the order of the runs. */
+function redeclares(code: string, cell: CompiledCell, declarations: string, values: ReadonlySet<string>): boolean {
+  const [before, after] = [declarations, cell.declarations].map((text) => new Set(text.match(declaredNamePattern)));
+  const types = code.match(/(?<=^(?:export )?(?:type|interface) )[\p{L}\p{N}_$]+/gmu) ?? [];
+  const repeated = cell.declared.filter((name) => values.has(name));
+  return types.some((name) => before!.has(name)) || repeated.some((name) => before!.has(name) || after!.has(name));
+}
+
 export class CachedChapter {
+  /** Whether all the notebook's cells can run without the compiler. */
   readonly isWhole: boolean;
-  readonly #cache: CellCache;
-  /** The chapter's cells, up to the first that is not in the cache. */
-  readonly #cells: ChapterCell[] = [];
+  /** The cells up to the first that is not in the cache, repeats another's code or redeclares a name. */
+  #cells: ChapterCell[] = [];
   /** The declarations before the first of those cells, and after each one. */
-  readonly #states = [""];
+  #states = [""];
   /** The values that those cells declare. */
   readonly #names = new Set<string>();
 
-  /** @param notebookPath a notebook with a chapter's file name counts as a copy of that chapter */
-  constructor(cache: CellCache, notebookPath: string | undefined) {
-    this.#cache = cache;
-    const chapterPath = notebookPath && join(courseRoot(), "notebooks", basename(notebookPath));
-    const sources = (chapterPath && tryOrUndefined(() => readCodeCells(chapterPath))) || [];
+  constructor(cache: CellCache, path: string | undefined) {
+    const read = (): string[] => (path && statSync(path).size <= maxNotebookBytes ? readCodeCells(path) : []);
+    const sources = tryOrUndefined(read) ?? [];
     for (const code of sources) {
-      const cell = cache.find(code, this.#states.at(-1)!);
-      if (cell === undefined) break;
+      const declarations = this.#states.at(-1)!;
+      const isRepeated = sources.indexOf(code) !== sources.lastIndexOf(code);
+      const cell = isRepeated ? undefined : cache.find(code, declarations);
+      if (cell?.kind !== "code" || redeclares(code, cell, declarations, this.#names)) break;
       this.#cells.push({ code, cell });
-      this.#states.push(cell.kind === "code" ? cell.declarations : this.#states.at(-1)!);
-      if (cell.kind === "code") for (const name of cell.declared) this.#names.add(name);
+      this.#states.push(cell.declarations);
+      for (const name of cell.declared) this.#names.add(name);
     }
     this.isWhole = sources.length > 0 && this.#cells.length === sources.length;
   }
 
-  /** An unedited cell of the chapter, also if earlier ones were skipped. */
+  /** One of the notebook's cells, also if earlier ones were skipped. Other code ends the use of those cells. */
   find(code: string, declarations: string): PreparedCell | undefined {
-    return this.#cache.isOn ? findChapterCell(this.#cells, this.#states, code, declarations)?.cell : undefined;
+    const found = findChapterCell(this.#cells, this.#states, code, declarations);
+    if (found === undefined) this.leave();
+    return found?.cell;
+  }
+
+  /** Stops using the cached cells, because the notebook has changed. */
+  leave(): void {
+    [this.#cells, this.#states] = [[], []];
   }
 
   /** The chapter's values that a cell uses and does not declare itself. */

@@ -80,10 +80,6 @@ export class CellCache {
     this.#folder = folder;
   }
 
-  get isOn(): boolean {
-    return this.#folder !== undefined;
-  }
-
   /** The cached cell, if there is one. @param declarations what the earlier cells have declared */
   find(code: string, declarations: string): PreparedCell | undefined {
     // A cell marked `@module` is remembered by the compiler and can affect every later cell, so caching stops here.

@@ -10,24 +10,28 @@ export interface ChapterCell {
 }
 
 /**
- * Compiles the imports that the page runs in place of skipped cells, one name of the library per line. Returns
- * undefined for other code, and for a name that the chapter does not import.
+ * Compiles the imports that the page runs in place of skipped cells, one name of the library or of Node per line.
+ * Returns undefined for other code, and for a name that the chapter does not import.
  * @param candidates the chapter's declarations now, and after each later cell
  */
 function compileImports(code: string, candidates: readonly string[]): CompiledCell | undefined {
   const patterns: RegExp[] = [];
   const declared: string[] = [];
+  const statements: string[] = [];
   for (const line of code.split("\n")) {
-    const [, typeOnly = "", name] = /^import (type )?\{ (\w+) \} from "distlab";$/.exec(line) ?? [];
+    const [, typeOnly = "", name, module] =
+      /^import (type )?\{ (\w+) \} from ("distlab"|"node:\w+");$/.exec(line) ?? [];
     if (name === undefined) return undefined;
-    patterns.push(new RegExp(`^import ${typeOnly}\\{(.*,)? ${name}(,.*)? \\} from "distlab";`, "m"));
-    if (typeOnly === "") declared.push(name);
+    patterns.push(new RegExp(`^import ${typeOnly}\\{(.*,)? ${name}(,.*)? \\} from ${module};`, "m"));
+    if (typeOnly !== "") continue;
+    declared.push(name);
+    statements.push(`exports.${name} = require(${module}).${name};`);
   }
   const declarations = candidates.find((text) => patterns.every((pattern) => pattern.test(text)));
   if (declarations === undefined) return undefined;
   return {
     kind: "code",
-    output: declared.map((name) => `exports.${name} = require("distlab").${name};`).join("\n"),
+    output: statements.join("\n"),
     emitted: undefined,
     declarations,
     isAsync: false,

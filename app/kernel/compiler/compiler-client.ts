@@ -36,7 +36,7 @@ export class CompilerClient {
     this.#chapter = new CachedChapter(this.#cache, notebookPath);
   }
 
-  /** Whether the notebook is a chapter whose cells are all in the cache. */
+  /** Whether all the notebook's cells are in the cache. */
   get isChapterCached(): boolean {
     return this.#chapter.isWhole;
   }
@@ -74,6 +74,8 @@ export class CompilerClient {
     ...args: Parameters<CompilerMethods[Method]>
   ): ReturnType<CompilerMethods[Method]> {
     this.#isStarted = true;
+    // Both follow an edit, which the cached chapter does not know.
+    if (method === "objections" || method === "without") this.#chapter.leave();
     Atomics.store(this.#flags, slot.compiling, 1);
     this.#port.postMessage([method, args] satisfies CompilerRequest, []);
     while (Atomics.wait(this.#flags, slot.compiling, 1) !== "not-equal");

@@ -1,12 +1,12 @@
 /** Fills the course's cache: compiles the cells of notebooks from top to bottom, without running them. */
 import { once } from "node:events";
-import { chmodSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { MessageChannel, Worker } from "node:worker_threads";
 import { sharedBytes, type CompilerThreadOptions } from "../threads/thread-messages";
 import { cacheFolder, CellCache, courseCacheFolder, entryName, entryNamePattern, entryText } from "./cell-cache";
-import type { Compilation } from "./cell-cache";
+import { isTrustedCourseCache, type Compilation } from "./cell-cache";
 import { compilerThreadPath, readCompilerInputs } from "./compiler-inputs";
 import type { CompilerReply, CompilerRequest } from "./compiler-thread";
 
@@ -34,55 +34,76 @@ function startCompilerThread(root: string): CompilerThread {
   };
 }
 
+export interface NotebookCode {
+  readonly cells: readonly string[];
+  /** The file's permissions. Its entries contain its code, so they are readable only by those who may read it. */
+  readonly mode: number;
+}
+
+export interface StoredNotebook {
+  readonly cellCount: number;
+  /** Why the next cell cannot be stored. */
+  readonly obstacle?: string;
+}
+
+function obstacleIn({ cell }: Compilation): string {
+  if (cell.kind === "diagnostics") return `does not compile: ${cell.diagnostics[0]!.messageText}`;
+  return cell.kind === "code" ? "imports a file or another package" : "has no code to compile";
+}
+
 /**
  * Makes the course's cache hold these notebooks, and nothing else. A notebook is stored up to its first cell that
  * cannot be cached.
- * @param notebooks the code of each notebook's cells
  * @param onCell called after each cell that is stored
- * @returns for each notebook, how many of its cells are stored
  */
 export async function fillCourseCache(
   root: string,
-  notebooks: readonly (readonly string[])[],
+  notebooks: readonly NotebookCode[],
   onCell: (notebook: number, storedCount: number) => void,
-): Promise<readonly number[]> {
+): Promise<readonly StoredNotebook[]> {
   const folder = courseCacheFolder(root);
+  // Others may have put code there.
+  if (existsSync(folder) && !isTrustedCourseCache(folder)) rmSync(folder, { recursive: true });
   // The modes are set explicitly, since the owner's umask may keep readers out or let them write.
   mkdirSync(folder, { recursive: true, mode: 0o755 });
   chmodSync(folder, 0o755);
   const inputs = readCompilerInputs();
   const cache = new CellCache(cacheFolder(), inputs.fingerprint, { courseFolder: folder });
-  const storedNames = new Set<string>();
-  const storedCounts = notebooks.map(() => 0);
+  /** The permissions of the stored entries, by name. Notebooks that begin alike share entries. */
+  const modes = new Map<string, number>();
+  const results: StoredNotebook[] = [];
 
-  async function store(index: number, thread: CompilerThread): Promise<void> {
+  async function store(index: number, thread: CompilerThread): Promise<StoredNotebook> {
+    const { cells, mode } = notebooks[index]!;
     let declarations = "";
-    for (const code of notebooks[index]!) {
+    for (const [cellCount, code] of cells.entries()) {
       // A module cell would stay in the compiler, and affect the next notebooks.
-      if (code.includes("@module")) return;
+      if (code.includes("@module")) return { cellCount, obstacle: "contains @module" };
       const cached = cache.find(code, declarations);
-      const { cell, isCacheable } = cached
-        ? { cell: cached, isCacheable: true }
-        : await thread.compile(code, declarations);
-      if (!isCacheable || !inputs.isUnchanged()) return;
+      const compiled = cached ? { cell: cached, isCacheable: true } : await thread.compile(code, declarations);
+      if (!compiled.isCacheable) return { cellCount, obstacle: obstacleIn(compiled) };
+      if (!inputs.isUnchanged()) return { cellCount, obstacle: "was compiled while a build changed the library" };
       const name = entryName(inputs.fingerprint, code, declarations);
-      writeFileSync(join(folder, name), entryText(name, cell), { mode: 0o644 });
-      chmodSync(join(folder, name), 0o644);
-      storedNames.add(name);
-      if (cell.kind === "code") declarations = cell.declarations;
-      onCell(index, (storedCounts[index]! += 1));
+      modes.set(name, (modes.get(name) ?? 0o600) | (mode & 0o044));
+      writeFileSync(join(folder, name), entryText(name, compiled.cell), { mode: 0o600 });
+      chmodSync(join(folder, name), modes.get(name)!);
+      if (compiled.cell.kind === "code") declarations = compiled.cell.declarations;
+      onCell(index, cellCount + 1);
     }
+    return { cellCount: cells.length };
   }
 
   // The longest notebooks come first, so that the threads finish at about the same time.
-  const queue = [...notebooks.keys()].toSorted((left, right) => notebooks[right]!.length - notebooks[left]!.length);
+  const queue = [...notebooks.keys()].toSorted(
+    (left, right) => notebooks[right]!.cells.length - notebooks[left]!.cells.length,
+  );
   const threadCount = Math.min(availableParallelism(), maxThreads, notebooks.length);
   const threads = Array.from({ length: threadCount }, () => startCompilerThread(root));
   const drainQueue = async (thread: CompilerThread): Promise<void> => {
-    for (let next = queue.shift(); next !== undefined; next = queue.shift()) await store(next, thread);
+    for (let next = queue.shift(); next !== undefined; next = queue.shift()) results[next] = await store(next, thread);
   };
   await Promise.all(threads.map(drainQueue)).finally(() => Promise.all(threads.map((thread) => thread.close())));
   for (const name of readdirSync(folder))
-    if (entryNamePattern.test(name) && !storedNames.has(name)) rmSync(join(folder, name), { force: true });
-  return storedCounts;
+    if (entryNamePattern.test(name) && !modes.has(name)) rmSync(join(folder, name), { force: true });
+  return results;
 }

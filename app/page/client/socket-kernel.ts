@@ -189,12 +189,11 @@ export class SocketKernel implements ChapterKernel {
     }
   }
 
-  preloadCompiler(): void {
-    void (this.#starting ?? Promise.resolve()).then(async () => {
-      if (this.#preloadedGeneration === this.#generation.peek()) return;
-      this.#preloadedGeneration = this.#generation.peek();
-      await this.ask(warmUpTarget, {}).catch(() => undefined);
-    });
+  async preloadCompiler(): Promise<void> {
+    await this.#starting;
+    if (this.#preloadedGeneration === this.#generation.peek()) return;
+    this.#preloadedGeneration = this.#generation.peek();
+    await this.ask(warmUpTarget, {}).catch(() => undefined);
   }
 
   /** Runs code silently, outside any cell. Returns false on failure. */

@@ -1,14 +1,15 @@
 /** A kernel that knows its chapter runs the cached cells in any order, and hides no error. */
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { courseRoot } from "../../../app/course/paths";
 import { KernelClient } from "../../../app/kernel/client/client";
-import { readCodeCells } from "../../../app/kernel/compiler/cached-chapter";
+import { CachedChapter, readCodeCells } from "../../../app/kernel/compiler/cached-chapter";
+import type { CellCache } from "../../../app/kernel/compiler/cell-cache";
 
-const notebookPath = "notebooks/q-canary.ipynb";
-const cells = readCodeCells(join(courseRoot(), notebookPath));
+const notebookPath = join(courseRoot(), "notebooks/q-canary.ipynb");
+const cells = readCodeCells(notebookPath);
 const cache = mkdtempSync(join(tmpdir(), "distlab-cache-"));
 const failingCompiler = `--require ${JSON.stringify(join(import.meta.dirname, "failing-compiler.cjs"))}`;
 
@@ -55,4 +56,49 @@ test("a name of a skipped cell is unknown, to a cached cell and to a new one, un
   expect(await run(kernel, "typeof figure.logs")).toContain("Cannot find name 'figure'");
   expect(await run(kernel, cells[0]!)).toBe("ok");
   expect(await run(kernel, "typeof figure.logs")).toBe("ok");
+});
+
+/** A notebook whose cells are all cached. Each is given as its code, and the declarations after it. */
+function cachedNotebook(...rows: (readonly [code: string, declarations: string])[]): CachedChapter {
+  const path = join(cache, "mine.ipynb");
+  const stored = rows.map(([source], at) => ({
+    cell_type: "code",
+    id: `c${at}`,
+    metadata: {},
+    source,
+    outputs: [],
+    execution_count: null,
+  }));
+  writeFileSync(path, JSON.stringify({ nbformat: 4, nbformat_minor: 5, metadata: {}, cells: stored }));
+  const find = (code: string) => {
+    const declared = code.match(/(?<=const |import \{ )\w+/g) ?? [];
+    return { kind: "code", declared, declarations: rows.find(([source]) => source === code)![1] };
+  };
+  return new CachedChapter({ find } as unknown as CellCache, path);
+}
+const importX = ['import { x } from "distlab";', 'import { x } from "distlab";\n'] as const;
+
+test.each([
+  [
+    "two names",
+    true,
+    ["const x = 1", "declare const x = 1;\n"],
+    ["const y = 1", "declare const y = 1;\ndeclare const x = 1;\n"],
+  ],
+  ["an import twice", true, importX, [`${importX[0]} x;`, importX[1]]],
+  ["a value twice", false, ["const x = 1", "declare const x = 1;\n"], ['const x = ""', 'declare const x = "";\n']],
+  ["an import and a value", false, importX, ["const x = 1", "declare const x = 1;\n"]],
+  ["a type twice", false, ["type A = 1", "type A = 1;\n"], ["type A = 2", "type A = 2;\n"]],
+  ["the same code twice", false, ["typeof fetch", ""], ["typeof fetch", ""]],
+] as const)("a notebook with %s runs in any order from the cache: %s", (_, isWhole, first, second) => {
+  expect(cachedNotebook(first, second).isWhole).toBe(isWhole);
+});
+
+test("after other code has run, no cell is taken from the cached notebook", () => {
+  const chapter = cachedNotebook(importX);
+  expect([importX[0], "1", importX[0]].map((code) => chapter.find(code, "") !== undefined)).toEqual([
+    true,
+    false,
+    false,
+  ]);
 });

@@ -17,7 +17,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import typescript from "@tslab/typescript-for-tslab";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import {
@@ -227,6 +227,7 @@ describe("distlab run", () => {
     const stale = join(courseCacheFolder(copy), entryName("old", "", ""));
     mkdirSync(courseCacheFolder(copy), { mode: 0o700 });
     writeFileSync(stale, "");
+    chmodSync(chapter, 0o640);
     const types = join(copy, "lib/dist/sim/random.d.ts");
     onTestFinished(() => [chapter, courseCacheFolder(copy)].forEach((path) => rmSync(path, { recursive: true })));
 
@@ -235,7 +236,17 @@ describe("distlab run", () => {
     const { stdout, stderr } = spawnSync(process.execPath, command, { cwd: copy, env, encoding: "utf8" });
     expect(stdout + stderr).toMatch(/^2 compiled cells in .*\.compiled-cells\n$/);
     expect(entries(courseCacheFolder(copy))).not.toContain(stale);
-    if (process.platform !== "win32") expect(statSync(courseCacheFolder(copy)).mode & 0o777).toBe(0o755);
+    const modes = [courseCacheFolder(copy), ...entries(courseCacheFolder(copy))].map(
+      (path) => statSync(path).mode & 0o777,
+    );
+    if (process.platform !== "win32") expect(modes).toEqual([0o755, 0o640, 0o640, 0o640]);
+
+    // A cache that others could write to is not adopted.
+    const planted = entries(courseCacheFolder(copy))[0]!;
+    writeFileSync(planted, entryText(basename(planted), { kind: "commands", commands: ["planted"] }));
+    chmodSync(courseCacheFolder(copy), 0o777);
+    spawnSync(process.execPath, command, { cwd: copy, env: { ...env, DISTLAB_CACHE: cache } });
+    if (process.platform !== "win32") expect(readFileSync(planted, "utf8")).not.toContain("planted");
 
     writeFileSync(types, `/** A new comment. */\n${readFileSync(types, "utf8")}`);
     const reader = { ...failingCompiler, DISTLAB_CACHE: newFolder() };

@@ -46,12 +46,12 @@ const bare: Sandbox = {
   },
 };
 
-async function run(program: string, within: Sandbox = sandbox): Promise<JudgeOutput> {
+async function run(program: string, within: Sandbox = sandbox, wallMs = limits.wallMs): Promise<JudgeOutput> {
   programs += 1;
   const entry = join(scratch, `program-${programs}.cjs`);
   const head = `const fs = require("node:fs"); const say = (word) => fs.writeSync(3, String(word) + "\\n");\n`;
   writeFileSync(entry, `${head}${program}`);
-  return runJudge({ sandbox: within, limits, entry, task: "{}", folder: scratch });
+  return runJudge({ sandbox: within, limits: { ...limits, wallMs }, entry, task: "{}", folder: scratch });
 }
 
 /** Says "done" for what worked, otherwise why not. */
@@ -153,6 +153,9 @@ describe(`a program in the sandbox (here: ${sandbox.level})`, () => {
   it("is ended when it reports without end, and what it prints is thrown away", async () => {
     const judged = await run(
       `for (let i = 0; i < 100; i++) fs.writeSync(1, "x".repeat(1_000_000)); const line = "x".repeat(1_000_000); for (;;) { try { fs.writeSync(3, line); } catch (e) { if (e.code !== "EAGAIN") throw e; } }`,
+      sandbox,
+      // The limit of the report must come first, also on a busy machine.
+      30_000,
     );
     expect(judged.ending).toEqual({ kind: "stopped", why: "report" });
     expect(judged.report.length).toBeLessThanOrEqual(limits.reportMb * 1024 * 1024);

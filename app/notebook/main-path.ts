@@ -10,6 +10,7 @@ const idOf = (cell: Cell): string => multilineText(cell["id"]);
 const sourceOf = (cell: Cell): string => multilineText(cell.source);
 const isCode = (cell: Cell): boolean => cell.cell_type === "code";
 const isExercise = (cell: Cell): boolean => "exercise" in courseMetadataOf(cell);
+const isPrediction = (cell: Cell): boolean => "prediction" in courseMetadataOf(cell);
 
 const codeOf = (cells: readonly Cell[]): readonly CellCode[] =>
   cells.filter(isCode).map((cell) => ({
@@ -32,7 +33,7 @@ function withFields(metadata: JsonObject, fields: Readonly<Record<string, Json |
 
 /**
  * For each code cell, the library's names that it uses but that a reader in Jupyter may not have imported: an exercise
- * may be the first cell after a restart, and any deeper section may be skipped.
+ * or a prediction may be the first cell after a restart, and any deeper section may be skipped.
  */
 function missingImportsOf(cells: readonly Cell[]): ReadonlyMap<Cell, readonly string[]> {
   const inputsById = snapshots(codeOf(cells));
@@ -50,7 +51,8 @@ function missingImportsOf(cells: readonly Cell[]): ReadonlyMap<Cell, readonly st
       const used = new Set(
         [...inputs.values(), ...names.values()].flatMap(({ importStatement }) => libraryNameOf(importStatement) ?? []),
       );
-      const missing = [...used].filter((name) => isExercise(cell) || !(onMainPath.has(name) || imported.has(name)));
+      const mayRunFirst = isExercise(cell) || isPrediction(cell);
+      const missing = [...used].filter((name) => mayRunFirst || !(onMainPath.has(name) || imported.has(name)));
       const clauses = sourceOf(cell).match(/^import\b[^;]*?\bfrom "distlab"/gm) ?? [];
       for (const name of [...missing, ...clauses.flatMap((clause) => clause.split(/\W+/))]) imported.add(name);
       return [cell, missing.toSorted()];
@@ -149,7 +151,7 @@ export function describeSections({ cells }: Notebook): string {
   const lines = starts.map((start, index) => {
     const own = cells.slice(start, starts[index + 1]);
     const first = own[0]!;
-    const predictions = own.filter((cell) => "prediction" in courseMetadataOf(cell)).length;
+    const predictions = own.filter(isPrediction).length;
     const deeperCells = deeperSections.find((section) => section.cells[0] === first)?.cells ?? [];
     return [
       mainPath.includes(first) ? "main  " : "deeper",

@@ -82,6 +82,14 @@ test("the title, the minutes and the imports for Jupyter are computed", () => {
   expect(mainPathProblems(notebook)).toEqual([]);
 });
 
+test("in Jupyter, a prediction imports what it needs, since it may be the first cell that is run", () => {
+  const asking = good
+    .replace("{ check }", "{ check, predict }")
+    .replace("%% ts again\nshow(rows);", '%% ts ask {"distlab":{"prediction":{"right":"a","why":"b"}}}\npredict({});');
+  const cell = withComputedFields(fromText(asking)).cells.find(({ id }) => id === "ask")!;
+  expect(courseMetadataOf(cell)["imports"]).toEqual(["predict"]);
+});
+
 test.each([
   ["%% ts again\nshow(rows)", "%% ts again\nshow(extra)", "again needs extra, which the deeper cell chart declares"],
   ["%% ts again\nshow(rows)", "%% ts again\nconst later = () => extra", "again needs extra, which"],

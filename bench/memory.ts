@@ -113,6 +113,6 @@ export async function run(root = courseRoot()): Promise<readonly BenchmarkRow[]>
     await browser.close();
     server.kill();
     await once(server, "exit");
-    rmSync(home, { recursive: true });
+    rmSync(home, { recursive: true, maxRetries: 5 });
   }
 }

@@ -63,7 +63,7 @@ export async function fillCourseCache(
 ): Promise<readonly StoredNotebook[]> {
   const folder = courseCacheFolder(root);
   // Others may have put code there.
-  if (existsSync(folder) && !isTrustedCourseCache(folder)) rmSync(folder, { recursive: true });
+  if (existsSync(folder) && !isTrustedCourseCache(folder)) rmSync(folder, { recursive: true, maxRetries: 5 });
   // The modes are set explicitly, since the owner's umask may keep readers out or let them write.
   mkdirSync(folder, { recursive: true, mode: 0o755 });
   chmodSync(folder, 0o755);

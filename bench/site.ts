@@ -95,7 +95,7 @@ const least = (values: readonly number[]): number => Math.min(...values);
 async function measure(folder: string, browser: Browser): Promise<readonly BenchmarkRow[]> {
   const server = await serveFolder(folder, "/course/", { line: tenMegabits });
   const visits = { unedited: [], chart: [], edited: [], again: [] } as { [name: string]: Visit[] };
-  const unedited = { chapter: "05-two-generals", cell: "quiet-day" };
+  const unedited = { chapter: "05-two-generals", cell: "two-bobs" };
   try {
     for (let turn = 0; turn < turns; turn += 1) {
       for (const [name, reader] of Object.entries({

@@ -1,4 +1,4 @@
-"""Executes a notebook with nbclient and prints what became of each cell as JSON; the tests beside it read that.
+"""Executes a notebook with nbclient and prints what became of each cell as JSON for the tests.
 
 Usage: run.py NOTEBOOK [--timeout SECONDS] [--allow-errors]
 """

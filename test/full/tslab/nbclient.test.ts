@@ -3,9 +3,9 @@ import { randomUUID } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { gone } from "../app/processes";
-import { runner, useJupyter } from "./support";
-import type { ExecutedCell } from "./support";
+import { gone } from "../../app/processes";
+import { runner, useJupyter } from "../../jupyter/support";
+import type { ExecutedCell } from "../../jupyter/support";
 
 const jupyter = useJupyter();
 

@@ -5,7 +5,7 @@ const targetsByPattern = [
   [/^(?:protocols|verify|sim|draw|figures|structures|trace|what-if|seeds|adversary|labs|sequential)\//, "library"],
   [/^app\/grade\/(?:portable|handed-out|$)/, "all"],
   [/^(?:grade|lines|real|chapters|tidy|app\/(?:kernel|cluster|etcd|grade|notebook|work|page))\//, "commands"],
-  [/^(?:full\/(?:edits|first-releases|releases|tslab|models|widening)\/|[\w-]+\.test\.ts$)/, "commands"],
+  [/^(?:full\/(?:edits|first-releases|releases|last-releases|tslab|models|widening)\/|[\w-]+\.test\.ts$)/, "commands"],
 ];
 
 /**

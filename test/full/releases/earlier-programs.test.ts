@@ -1,4 +1,4 @@
-/** The notebooks of the third and later releases run with today's library. */
+/** The notebooks of the third and fourth releases run with today's library. */
 import { testEarlierNotebooks } from "../../formats/programs/test-notebooks";
 
-testEarlierNotebooks((version) => version > 2);
+testEarlierNotebooks((version) => version === 3 || version === 4);

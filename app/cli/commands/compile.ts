@@ -24,14 +24,17 @@ function requireOwner(root: string): void {
   if (user !== undefined && user !== owner)
     throw new CommandError(`${root} belongs to user ${owner}, and you are user ${user}`, "Run this as its owner.");
   if (tryOrUndefined(() => accessSync(root, constants.W_OK) ?? true) === undefined)
-    throw new CommandError(`you cannot write to ${root}`);
+    throw new CommandError(`you cannot write to ${root}`, "Make the folder writable while this command runs.");
 }
 
 function readCells(path: string): string[] {
   try {
     return readCodeCells(path);
   } catch (error) {
-    throw new CommandError(`${path} cannot be read as a notebook: ${(error as Error).message}`);
+    throw new CommandError(
+      `${path} cannot be read as a notebook: ${(error as Error).message}`,
+      "Repair it, or move it out of notebooks/.",
+    );
   }
 }
 
@@ -43,7 +46,7 @@ async function compile({ root, out, error }: Context): Promise<void> {
   const progress = new Progress(error, cellCounts);
   const onCell = (index: number, count: number): void =>
     count < cellCounts[index]! ? progress.update(index, paths[index]!, count, "") : progress.markFinished(index);
-  // `distlab run` ends each notebook with a cell of its own.
+  // `distlab run` adds a last cell that waits for timers. Without it in the cache, each run would load the compiler.
   const code = notebooks.map((cells, index) => ({
     cells: [...cells, waitForTimersCode],
     mode: statSync(paths[index]!).mode,

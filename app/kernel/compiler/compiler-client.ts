@@ -74,7 +74,7 @@ export class CompilerClient {
     ...args: Parameters<CompilerMethods[Method]>
   ): ReturnType<CompilerMethods[Method]> {
     this.#isStarted = true;
-    // Both follow an edit, which the cached chapter does not know.
+    // These calls mean that the reader has edited a cell or removed a name, so the cached chapter is out of date.
     if (method === "objections" || method === "without") this.#chapter.leave();
     Atomics.store(this.#flags, slot.compiling, 1);
     this.#port.postMessage([method, args] satisfies CompilerRequest, []);

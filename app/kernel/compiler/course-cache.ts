@@ -62,7 +62,7 @@ export async function fillCourseCache(
   onCell: (notebook: number, storedCount: number) => void,
 ): Promise<readonly StoredNotebook[]> {
   const folder = courseCacheFolder(root);
-  // Others may have put code there.
+  // A folder that others can write to may hold their code, so none of its entries is kept.
   if (existsSync(folder) && !isTrustedCourseCache(folder)) rmSync(folder, { recursive: true, maxRetries: 5 });
   // The modes are set explicitly, since the owner's umask may keep readers out or let them write.
   mkdirSync(folder, { recursive: true, mode: 0o755 });

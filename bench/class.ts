@@ -1,6 +1,6 @@
 /** What grading a class costs: three exercises for each learner, killed once and resumed. Beside it, one process alone. */
 import { execFileSync } from "node:child_process";
-import { killedAndResumed } from "../test/app/grade/killed";
+import { killedAndResumed } from "../test/grading/class/killed";
 import { row } from "./rows";
 import type { BenchmarkRow } from "./rows";
 

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import type { Browser, BrowserContext } from "playwright-core";
 import { launchChromium } from "./page/chromium";
 import { courseRoot } from "../app/course/paths";
-import { serveFolder, tenMegabits } from "../test/browser/static-server";
+import { serveFolder, tenMegabits } from "../test/browser/support/static-server";
 import { row, type BenchmarkRow } from "./rows";
 
 const turns = 5;

@@ -26,7 +26,7 @@ jobs:
         with:
           node-version: 24
       - name: npm start, to the first cell
-        run: node test/first-cell.mjs
+        run: node test/install/first-cell.mjs
       - name: Check a right answer
         run: |
           cp solutions/09-sharding/hash-ring.ts exercises/09-sharding/

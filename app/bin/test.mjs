@@ -1,32 +1,39 @@
-// `npm test`: installs and builds, checks style and types, then runs the tests that are not tagged "long". `--long`
-// runs only the long tests, and `--project browser` only that vitest project. Other arguments go to vitest.
+// `npm test [-- SET or PATH … [--release | --all] [vitest's options]]`: installs, builds and runs tests. Without
+// arguments, it checks style and types, and runs the quick tests. See docs/testing.md.
 import { spawnSync } from "node:child_process";
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { root, setUp } from "./setup.mjs";
-import { targetsOf } from "./test-targets.mjs";
+import { filesNamed, filesWith, quickPaths, selections, sets, targetsOf } from "./test-sets.mjs";
 
-const userArgs = process.argv.slice(2);
-setUp(targetsOf(userArgs));
-const expandLongFlag = (arg) => (arg === "--long" ? ["--tagsFilter=long", ...filesWithLongTests()] : [arg]);
-// `--project full` stands for all projects in test/full/.
-const args = userArgs.flatMap((arg, index) =>
-  arg === "full" && userArgs[index - 1] === "--project" ? "full/*" : expandLongFlag(arg),
-);
-// If a test file is named, the slow projects are enabled too, since the file may belong to any project.
-const slowProjects = ["processes", "browser", "notebooks", "jupyter", "packages", "windows", "full/*", "soak"];
-const extraProjects = userArgs.some((arg) => arg.endsWith(".test.ts")) ? slowProjects : ["processes"];
-/** The vitest projects that run by default. test/automation.test.ts reads this declaration by its name. */
-const quick = ["library", "unit", "isolated"];
-const projects = args.length === 0 || userArgs.includes("--long") ? quick : [...quick, ...extraProjects];
-const filterArgs = args.length === 0 ? ["--tagsFilter=!long"] : [];
-const projectArgs = args.includes("--project") ? [] : projects.flatMap((name) => ["--project", name]);
+const args = process.argv.slice(2);
+const selectionFlags = Object.keys(selections).map((name) => `--${name}`);
+const takesValue = /^(?:-t|--(?:testNamePattern|exclude|maxWorkers|reporter|shard|bail|testTimeout))$/;
+const isName = (arg, index) => !arg.startsWith("-") && !takesValue.test(args[index - 1] ?? "");
+const names = args.filter(isName);
+const vitestArgs = args.filter((arg, index) => !isName(arg, index) && !selectionFlags.includes(arg));
 
-/** The files that may tag a test, also with a value from another file. Vitest itself would load every file to find them. */
-function filesWithLongTests() {
-  const paths = readdirSync(join(root, "test"), { recursive: true }).map((path) => join("test", path));
-  return paths.filter((path) => path.endsWith(".test.ts") && readFileSync(join(root, path), "utf8").includes("tags"));
+function chooseSelection() {
+  const flag = args.findLast((arg) => selectionFlags.includes(arg));
+  if (flag !== undefined) return flag.slice(2);
+  if (names.length === 0) return "quick";
+  return names.every((name) => name.endsWith(".test.ts")) ? "all" : "change";
+}
+
+function refuse(message) {
+  console.error(message);
+  process.exit(2);
+}
+
+function chooseFiles(selection) {
+  const unknown = names.find((name) => filesNamed(name).length === 0);
+  if (unknown !== undefined)
+    refuse(`"${unknown}" is no set, and no part of a test file's path. The sets are: ${sets.join(", ")}.`);
+  const defaults = selection === "quick" ? quickPaths : sets;
+  const files = filesWith(selection, [...new Set((names.length > 0 ? names : defaults).flatMap(filesNamed))]);
+  if (files.length === 0) refuse(`No case of ${names.join(", ")} is selected. Add --all to run every case.`);
+  return files;
 }
 
 /** The script of a package's executable. The wrapper in node_modules/.bin needs a shell, and differs on Windows. */
@@ -36,15 +43,15 @@ function scriptOf(name) {
   return join(folder, typeof bin === "string" ? bin : bin[name]);
 }
 
-function runStep(name, script, scriptArgs) {
-  const result = spawnSync(process.execPath, [script, ...scriptArgs], { cwd: root, stdio: "inherit" });
+function runStep(name, script, scriptArgs, env = process.env) {
+  const result = spawnSync(process.execPath, [script, ...scriptArgs], { cwd: root, stdio: "inherit", env });
   if (result.status === 0) return;
   console.error(`\n${name} failed.`);
   process.exit(result.status ?? 1);
 }
 
-// The learner's files in exercises/ are not checked for style; only the original stubs under test/ are.
-if (projectArgs.length > 0 && args.length === 0) {
+/** The learner's files in exercises/ are not checked for style; only the original stubs under test/ are. */
+function checkStyleAndTypes() {
   const tsc = join(root, "node_modules/typescript-native/bin/tsc");
   console.log("Checking format, lint and types (about ten seconds), then running the tests …");
   runStep("The format check (npm run format fixes it)", scriptOf("oxfmt"), ["--check", ".", "!exercises/**"]);
@@ -52,11 +59,20 @@ if (projectArgs.length > 0 && args.length === 0) {
   runStep("The type check", tsc, ["--noEmit", "-p", "tsconfig.json"]);
   runStep("The page's type check", tsc, ["--noEmit", "-p", "app/page/tsconfig.json"]);
 }
-const report = process.env.DISTLAB_TEST_REPORT;
-const reporters = ["--reporter=./test/progress.ts"];
-if (report) reporters.push("--reporter=json", `--outputFile.json=${report}`);
-// Vitest would leave one core free, which is half of a machine with two. Tests of processes and pages spend part of
-// their time waiting, and one more worker fills those pauses.
-const workerCount = availableParallelism() + (args.includes("processes") || args.includes("browser") ? 1 : 0);
-const workerArgs = args.some((arg) => arg.startsWith("--maxWorkers")) ? [] : [`--maxWorkers=${workerCount}`];
-runStep("The tests", scriptOf("vitest"), ["run", ...projectArgs, ...filterArgs, ...workerArgs, ...reporters, ...args]);
+
+function optionsFor(selection, files) {
+  const options = ["--reporter=./test/support/progress.ts"];
+  if (selections[selection].tags) options.push(`--tagsFilter=${selections[selection].tags}`);
+  // Vitest would leave one core free, which is half of a machine with two. Tests of programs and pages spend part of
+  // their time waiting, and one more worker fills those pauses.
+  const waits = files.every((path) => /^test\/(?:programs|browser)\//.test(path));
+  if (!args.some((arg) => arg.startsWith("--maxWorkers")))
+    options.push(`--maxWorkers=${availableParallelism() + (waits ? 1 : 0)}`);
+  return options;
+}
+
+const selection = chooseSelection();
+const files = chooseFiles(selection);
+setUp(targetsOf(files));
+if (args.length === 0) checkStyleAndTypes();
+runStep("The tests", scriptOf("vitest"), ["run", ...files, ...optionsFor(selection, files), ...vitestArgs]);

@@ -4,12 +4,12 @@ import { cpSync, existsSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { samplesFolder } from "./files";
 
-const sampler = "test/app/work/make-samples.test.ts";
+const sampler = "test/programs/work/make-samples.test.ts";
 
 /** @param tree a temporary folder with the release's files */
 export function recordSamples(root: string, tree: string, format: number): void {
   // Format version 5 is older than the sampler.
-  for (const path of [sampler, "test/evaluate.ts"])
+  for (const path of [sampler, "test/support/evaluate.ts"])
     if (!existsSync(join(tree, path))) cpSync(join(root, path), join(tree, path));
   symlinkSync(join(root, "node_modules"), join(tree, "node_modules"), "junction");
   const samples = join(tree, "samples");

@@ -5,7 +5,7 @@
  * or as a standalone image. So every drawing contains both themes, prefers the page's variables if they exist, and has
  * its own background. A viewer that ignores CSS gets the light theme.
  *
- * The nodes' colours are distinguishable with any of the common colour-vision deficiencies (test/draw measures this).
+ * The nodes' colours are distinguishable with any of the common colour-vision deficiencies (test/library/draw measures this).
  * They are also used for text, so they have a contrast of at least 4.5 to the background in both themes. Red is not
  * among them: it means crash, loss and violation.
  */

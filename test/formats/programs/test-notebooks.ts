@@ -11,7 +11,7 @@ const codeOf = (cells: readonly { source: string }[]) => JSON.stringify(cells.ma
 
 /** Registers a test for each notebook of the chosen releases. They are numbered from 1, like the format versions. */
 export function testEarlierNotebooks(isChosen: (version: number) => boolean): void {
-  // Notebooks with identical code run once. Today's notebooks run in test/jupyter.
+  // Notebooks with identical code run once. Today's notebooks run in test/programs/jupyter.
   const folder = join(courseRoot(), "notebooks");
   const covered = new Set(
     readdirSync(folder)

@@ -1,0 +1,160 @@
+/** A chapter shows only its lesson, an experiment in it is marked and can be taken back, and no stray key changes it. */
+import type { Browser, BrowserContext, Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
+import { makeCourse, type CourseFolder } from "../support/course";
+import { startOwnNotebook } from "../support/fixture";
+import {
+  cellOf,
+  editorOf,
+  launch,
+  newContext,
+  open,
+  outputOf,
+  poll,
+  run,
+  savedIs,
+  scrollTo,
+  serve,
+  textOf,
+  type,
+} from "../support/harness";
+import type { CourseServer } from "../support/place";
+
+const chapter = "05-two-generals";
+const printed = (text: string) => [{ output_type: "stream", name: "stdout", text }];
+const helper = (id: string) => ({ id, source: `const ${id} = 1;`, metadata: { distlab: { fold: `Define ${id}` } } });
+const cells = [
+  { id: "title", type: "markdown" as const, source: "# Two generals" },
+  helper("left"),
+  helper("right"),
+  { id: "settings", source: 'import { show } from "distlab";\n\nconst timeout = 100;' },
+  { id: "result", source: "console.log(timeout + left);", outputs: printed("101\n") },
+  { id: "long", type: "markdown" as const, source: "A paragraph.\n\n".repeat(60) },
+  { id: "last", source: "console.log(right);", outputs: printed("1\n") },
+];
+
+let browser: Browser;
+let course: CourseFolder;
+let server: CourseServer;
+let context: BrowserContext;
+
+beforeAll(async () => {
+  course = makeCourse([{ id: chapter, distlab: { id: chapter, title: "Two generals" }, cells }], {});
+  [browser, server] = await Promise.all([launch(), serve(course)]);
+});
+afterAll(async () => {
+  await browser?.close();
+  await server?.close();
+  course?.remove();
+});
+beforeEach(async () => {
+  course.restore();
+  context = await newContext(browser, server);
+});
+afterEach(() => context.close());
+
+const focusedCell = (page: Page): Promise<unknown> =>
+  page.evaluate("document.activeElement.closest('[data-cell]')?.dataset.cell");
+
+async function savedSources(page: Page): Promise<readonly string[]> {
+  await savedIs(page, "saved");
+  const { content } = (await server.ask(`api/contents/notebooks/${chapter}.ipynb`)) as {
+    content: { cells: { source: string | string[] }[] };
+  };
+  return content.cells.map(({ source }) => [source].flat().join(""));
+}
+
+test("helpers share a line, imports are folded, and a cell's menu is short", async () => {
+  const { page } = await open(context, server, chapter);
+  const [left, right] = [await cellOf(page, "left").boundingBox(), await cellOf(page, "right").boundingBox()];
+  expect(right!.y).toBe(left!.y);
+  expect(await cellOf(page, "left").getByRole("button").allInnerTexts()).toEqual(["Define left"]);
+  await poll(() => editorOf(page, "settings").locator(".cm-line").allInnerTexts()).toEqual([
+    "▸ imports",
+    "const timeout = 100;",
+  ]);
+  expect(await textOf(page, "settings")).toBe(cells[3]!.source);
+  await cellOf(page, "result").getByRole("button", { name: "Cell actions" }).click();
+  await poll(() => page.getByRole("menuitem").count()).toBe(5);
+  await page.getByRole("menuitem", { name: "More" }).click();
+  await page.getByRole("menuitem", { name: "Edit code" }).and(page.locator(":focus")).waitFor();
+});
+
+test("an edit and its results stay marked after a run and a reload, and Restore takes back both", async () => {
+  const { page, faults } = await open(context, server, chapter);
+  const notes = (): Promise<string[]> => page.locator(".edit-note").allTextContents();
+  await type(page, "settings", "const timeout = 30;");
+  await run(page, "result");
+  await savedIs(page, "saved");
+  await page.reload();
+  await poll(notes).toEqual(["Edited · Restore", "Uses your change to timeout · Restore"]);
+  expect(await outputOf(page, "result").innerText()).toContain("31");
+  await cellOf(page, "result").getByRole("button", { name: "Restore" }).click();
+  await poll(notes).toEqual([]);
+  expect(await outputOf(page, "result").innerText()).toContain("101");
+  expect(await textOf(page, "settings")).toBe(cells[3]!.source);
+  expect([await page.locator(".outdated").count(), faults]).toEqual([0, []]);
+});
+
+test("Tab gets through the chapter and back, letters do nothing to it, and Tab indents once one types", async () => {
+  const { page } = await open(context, server, chapter);
+  await cellOf(page, "title").focus();
+  for (const [key, goal] of [
+    ["Tab", "last"],
+    ["Shift+Tab", "title"],
+  ] as const) {
+    for (let presses = 0; presses < 40 && (await focusedCell(page)) !== goal; presses++) await page.keyboard.press(key);
+    expect(await focusedCell(page)).toBe(goal);
+  }
+  await cellOf(page, "result").focus();
+  await page.keyboard.type("memory add box cvz");
+  expect(await savedSources(page)).toEqual(cells.map(({ source }) => source));
+  expect(await outputOf(page, "result").count()).toBe(1);
+  await type(page, "result", "{");
+  await page.keyboard.press("Tab");
+  expect(await textOf(page, "result")).toMatch(/^\{\s/);
+});
+
+test("no key changes a cell that is out of sight", async () => {
+  const { page } = await open(context, server, chapter);
+  await editorOf(page, "result").click();
+  await page.keyboard.type(" // mine");
+  await editorOf(page, "last").click();
+  for (const key of ["Escape", "ControlOrMeta+z"]) await page.keyboard.press(key);
+  // The browser's own Undo, as from its menu.
+  await page.getByRole("button", { name: "Run all" }).press("ControlOrMeta+z");
+  expect((await savedSources(page))[4]).toContain("// mine");
+
+  const order = (): Promise<unknown> => page.evaluate("document.querySelectorAll('[data-cell]')[3].dataset.cell");
+  await cellOf(page, "result").focus();
+  for (const [key, before, after] of [
+    ["Alt+ArrowUp", "settings", "result"],
+    ["ControlOrMeta+z", "result", "settings"],
+  ] as const) {
+    await scrollTo(cellOf(page, "last"));
+    // The first press only shows the cell.
+    await page.keyboard.press(key);
+    await poll(async () => (await cellOf(page, "result").boundingBox())!.y).toBeGreaterThan(0);
+    expect(await order()).toBe(before);
+    await page.keyboard.press(key);
+    await poll(order).toBe(after);
+  }
+});
+
+test("a new notebook's example runs, and an unknown name offers its import", async () => {
+  const { page, faults } = await open(context, server, "");
+  await startOwnNotebook(page);
+  await run(page, "first");
+  await cellOf(page, "first")
+    .getByRole("group", { name: /^Player/ })
+    .waitFor();
+  await type(page, "first", "console.log(inSeries(0.5, 0.5), typeof sweep);");
+  await cellOf(page, "first").getByRole("button", { name: "Run", exact: true }).click();
+  await page.getByRole("button", { name: 'Import inSeries, sweep from "distlab"' }).click();
+  await outputOf(page, "first").getByText("0.25 function").waitFor();
+  await type(page, "first", "checkLineariz");
+  await page.keyboard.press("Control+Space");
+  await page.locator(".cm-tooltip-autocomplete").getByText("checkLinearizable", { exact: true }).click();
+  expect(await textOf(page, "first")).toBe('import { checkLinearizable } from "distlab";\n\ncheckLinearizable');
+  expect(faults).toEqual([]);
+}, 90_000);

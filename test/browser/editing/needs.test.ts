@@ -1,0 +1,218 @@
+/** Cells that know what they need: what Run runs, what a change marks, and that nothing else runs. */
+// @module-tag release
+import type { Browser, BrowserContext, Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
+import { makeCourse, type CourseFolder } from "../support/course";
+import {
+  cellOf,
+  chooseForCell,
+  ended,
+  launch,
+  newContext,
+  open,
+  outputOf,
+  poll,
+  run,
+  savedIs,
+  serve,
+  type,
+} from "../support/harness";
+import { keepsWork, type CourseServer } from "../support/place";
+
+const text = (value: string): unknown => ({ output_type: "stream", name: "stdout", text: `${value}\n` });
+/** Cells as their ids and codes, with what they showed when they were last run. */
+const chapter = (id: string, cells: Readonly<Record<string, readonly [code: string, shown?: string]>>) => ({
+  id,
+  cells: Object.entries(cells).map(([name, [source, shown]]) => ({
+    id: name,
+    source,
+    ...(shown === undefined ? {} : { outputs: shown === "" ? [] : [text(shown)] }),
+  })),
+});
+
+const chapters = [
+  chapter("01-chain", {
+    slow: ['import { join } from "node:path";\nconsole.log("slow");', "slow"],
+    a: ["let a = 1;", ""],
+    b: ["const b = a + 1;\nconsole.log(b);", "2"],
+    c: ['console.log(join("c", String(b)));', "c/2"],
+    other: ["console.log(0);", "0"],
+  }),
+  chapter("02-state", {
+    n: ["let n = 0;"],
+    wait: ["await new Promise((resolve) => setTimeout(resolve, 1500));"],
+    add: ["n += 1;\nconsole.log(n);"],
+  }),
+];
+
+let browser: Browser;
+let course: CourseFolder;
+let server: CourseServer;
+let context: BrowserContext;
+
+beforeAll(async () => {
+  browser = await launch();
+  course = makeCourse(chapters, {});
+  server = await serve(course);
+});
+afterAll(async () => {
+  await browser.close();
+  await server.close();
+  course.remove();
+});
+beforeEach(async () => {
+  course.restore();
+  context = await newContext(browser, server);
+});
+afterEach(async () => {
+  await context.close();
+  await server.endKernels();
+});
+
+const shown = async (page: Page, id: string): Promise<string> =>
+  ((await outputOf(page, id).textContent()) ?? "").trim();
+/** The cells that say that they ran. */
+const ran = async (page: Page): Promise<string[]> => {
+  const notes = page.locator("[data-cell]").filter({ has: page.locator(".run-note", { hasText: /^ran/ }) });
+  return await notes.evaluateAll((cells) => cells.map((cell) => cell.getAttribute("data-cell") ?? ""));
+};
+/** What the cells say of results that no longer hold. */
+const marks = async (page: Page): Promise<Record<string, string>> => {
+  const cells = page.locator("[data-cell]").filter({ has: page.locator(".outdated") });
+  return Object.fromEntries(
+    await cells.evaluateAll((all) =>
+      all.map((cell) => [cell.getAttribute("data-cell"), cell.querySelector(".outdated")?.textContent]),
+    ),
+  ) as Record<string, string>;
+};
+const changed = (name: string): string => `out of date: ${name} has changed above`;
+const edited = "out of date: its code has changed";
+
+test("Run on a fresh chapter first runs what the cell needs, and nothing else", async () => {
+  const { page } = await open(context, server, "01-chain");
+  await run(page, "c");
+  expect(await shown(page, "c")).toBe("c/2");
+  expect(await ran(page)).toEqual(["a", "b", "c"]);
+  expect(await marks(page)).toEqual({});
+});
+
+test("one click runs what is out of date, in order", async () => {
+  const { page } = await open(context, server, "01-chain");
+  await type(page, "a", "let a = 5;");
+  await page.getByRole("button", { name: "Run 3 out of date" }).click();
+  await poll(() => shown(page, "c")).toBe("c/6");
+  expect(await shown(page, "b")).toBe("6");
+  await poll(() => ran(page)).toEqual(["a", "b", "c"]);
+  expect(await marks(page)).toEqual({});
+});
+
+test("the chain stops at a failure, and what was not run keeps its result and its mark", async () => {
+  const { page } = await open(context, server, "01-chain");
+  await type(page, "a", 'let a: number = JSON.parse("{");');
+  await cellOf(page, "c").getByRole("button", { name: "Run", exact: true }).click();
+  await ended(page, "a");
+  await page.locator(".banner", { hasText: "2 cells were not run, because a cell before failed." }).waitFor();
+  expect(await shown(page, "c")).toBe("c/2");
+  await poll(() => marks(page)).toEqual({ b: changed("a"), c: changed("b") });
+});
+
+test("Run gives what a run from the top would give; running only this cell takes the kernel as it is", async () => {
+  const { page } = await open(context, server, "02-state");
+  await run(page, "add");
+  expect(await shown(page, "add")).toBe("1");
+  await cellOf(page, "add").focus();
+  await page.keyboard.press("ControlOrMeta+Shift+Enter");
+  await poll(() => shown(page, "add")).toBe("2");
+  await poll(() => marks(page)).toEqual({ add: changed("n") });
+  await cellOf(page, "add").focus();
+  await page.keyboard.press("ControlOrMeta+Enter");
+  await poll(() => shown(page, "add")).toBe("1");
+  expect(await marks(page)).toEqual({});
+});
+
+test("a name whose declaration was renamed or deleted is gone, as after a restart", async () => {
+  const { page } = await open(context, server, "01-chain");
+  await run(page, "c");
+  await type(page, "a", "let z = 1;");
+  await run(page, "b");
+  await poll(() => shown(page, "b")).toMatch(/Cannot find name .a./);
+  await type(page, "a", "let a = 1;");
+  await run(page, "c");
+  expect(await shown(page, "c")).toBe("c/2");
+  await chooseForCell(page, "b", "Delete");
+  await poll(() => cellOf(page, "b").count()).toBe(0);
+  await run(page, "c");
+  expect(await shown(page, "c")).toMatch(/Cannot find name .b./);
+  // What else the kernel has is still there.
+  await type(page, "other", "console.log(a);");
+  await run(page, "other");
+  expect(await shown(page, "other")).toBe("1");
+});
+
+test("pressing Run twice on a cell that waits runs it once", async () => {
+  const { page } = await open(context, server, "02-state");
+  await cellOf(page, "wait").getByRole("button", { name: "Run", exact: true }).click();
+  for (const _ of [1, 2]) {
+    await cellOf(page, "add").getByRole("button", { name: "Run", exact: true }).click();
+  }
+  await ended(page, "add");
+  expect(await shown(page, "add")).toBe("1");
+  const count = await cellOf(page, "add").locator(".run-number").textContent();
+  expect(count).toBe("[3]");
+});
+
+test("cells run by themselves after a change only where a reader wants it", async () => {
+  const { page } = await open(context, server, "01-chain");
+  await type(page, "a", "let a = 5;");
+  await run(page, "a");
+  await poll(() => marks(page)).toEqual({ b: changed("a"), c: changed("b") });
+  await page.getByRole("button", { name: "Chapter actions" }).click();
+  await page.getByRole("menuitem", { name: "Rerun dependent cells automatically" }).click();
+  await type(page, "a", "let a = 7;");
+  await run(page, "a");
+  await poll(() => shown(page, "c")).toBe("c/8");
+  expect(await ran(page)).toEqual(["a", "b", "c"]);
+});
+
+test("a run of all cells says how far it is, and how long it will take", async () => {
+  const { page } = await open(context, server, "02-state");
+  await page.getByRole("button", { name: "Run all" }).click();
+  await page.getByText("running 2 of 3", { exact: false }).waitFor();
+  await ended(page, "add");
+  await page.getByRole("button", { name: "Run all" }).click();
+  await page.getByText(/^running 2 of 3, about .* left$/).waitFor();
+});
+
+if (keepsWork) {
+  test("a change marks what depends on it, also after a reload, and undoing it leaves no mark", async () => {
+    const { page } = await open(context, server, "01-chain");
+    await type(page, "a", "let a = 5;");
+    const expected = { a: edited, b: changed("a"), c: changed("b") };
+    // A cell without a result has nothing that could be out of date.
+    await poll(() => marks(page)).toEqual(expected);
+    await savedIs(page, "saved");
+    await page.reload();
+    await poll(() => marks(page)).toEqual(expected);
+    await type(page, "a", "let a = 1; // as before");
+    await poll(() => marks(page)).toEqual({});
+    expect(await ran(page)).toEqual([]);
+  });
+
+  test("a cell that is run as soon as its chapter opens is up to date, also after a reload", async () => {
+    const { page } = await open(context, server, "01-chain");
+    await type(page, "other", "console.log(1);");
+    await poll(() => marks(page)).toEqual({ other: edited });
+    await savedIs(page, "saved");
+    await page.reload({ waitUntil: "commit" });
+    await run(page, "other");
+    expect(await shown(page, "other")).toBe("1");
+    // Marks come a little later than results.
+    await page.waitForTimeout(600);
+    expect(await marks(page)).toEqual({});
+    await savedIs(page, "saved");
+    await page.reload();
+    await page.locator("html[data-live]").waitFor({ state: "attached" });
+    await page.waitForTimeout(600);
+    expect(await marks(page)).toEqual({});
+  });
+}

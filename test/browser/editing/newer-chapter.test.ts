@@ -1,0 +1,50 @@
+/** The course gets a newer version of a chapter that the reader has edited: it is shown, said, and nothing is lost. */
+import { readFileSync, writeFileSync } from "node:fs";
+import type { Browser } from "playwright-core";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { makeCourse } from "../support/course";
+import type { CourseFolder } from "../support/course";
+import { launch, newContext, open, poll, savedIs, TestServer, textOf, type as typeInto } from "../support/harness";
+
+const chapter = "05-two-generals";
+let browser: Browser;
+let course: CourseFolder;
+let server: TestServer;
+beforeEach(async () => {
+  browser = await launch();
+  const cells = ["one", "two", "three"].map((id) => ({ id, source: `const ${id} = "old";` }));
+  course = makeCourse([{ id: chapter, distlab: { id: chapter, title: "Two generals" }, cells }], {});
+  server = new TestServer(course);
+  await server.start();
+});
+afterEach(async () => {
+  await browser.close();
+  await server.close();
+  course.remove();
+});
+
+test("what was edited stays, the rest is new, and the reader hears of it once", async () => {
+  const context = await newContext(browser, server);
+  const file = course.notebook(chapter);
+  const before = readFileSync(file, "utf8");
+  const { page } = await open(context, server, chapter);
+  await typeInto(page, "one", "const one = 'mine';");
+  await typeInto(page, "two", "const two = 'mine';");
+  await savedIs(page, "saved");
+  expect(readFileSync(file, "utf8")).toBe(before);
+
+  writeFileSync(
+    file,
+    before.replace(String.raw`two = \"old\"`, "two = 0").replace(String.raw`three = \"old\"`, "three = 0"),
+  );
+  await page.reload();
+  await page.locator("#main").getByText("The course has a newer version of this chapter").waitFor();
+  await poll(() => textOf(page, "one")).toBe("const one = 'mine';");
+  await poll(() => textOf(page, "two")).toBe("const two = 'mine';");
+  await poll(() => textOf(page, "two-other")).toBe("const two = 0;");
+  await poll(() => textOf(page, "three")).toBe("const three = 0;");
+  await savedIs(page, "saved");
+
+  const again = await open(context, server, chapter);
+  expect(await again.page.getByText("The course has a newer version of this chapter").count()).toBe(0);
+});

@@ -1,0 +1,119 @@
+/** A link to a famous failure opens its run one step before it goes wrong, and the reader prevents it with one change. */
+// @module-tag release
+import type { Browser, BrowserContext, Locator } from "playwright-core";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { isNumberedChapter } from "../../../app/course/notebook-ids";
+import { chaptersOfTheCourse, copyOfTheCourse, type CourseFolder } from "../support/course";
+import { failures, isOnScreen, phone, twoTapsTellAll } from "../support/failure-page";
+import { cellOf, launch, newContext, open, poll, serve } from "../support/harness";
+import type { CourseServer } from "../support/place";
+
+let course: CourseFolder;
+let server: CourseServer;
+let browser: Browser;
+let context: BrowserContext;
+
+beforeAll(async () => {
+  course = copyOfTheCourse("committed");
+  [browser, server] = await Promise.all([launch(), serve(course)]);
+  context = await newContext(browser, server);
+});
+afterAll(async () => {
+  await browser?.close();
+  await server?.close();
+  course?.remove();
+});
+
+test("DynamoDB 2025: from a link to the moment before, and saved by one lost message", async () => {
+  const { page, faults } = await open(context, server, "famous-failures");
+  await page.goto(`${server.origin}/famous-failures.html#section-dynamodb-2025`);
+  await page.reload();
+  const cell = cellOf(page, "dynamodb-run");
+  const player = cell.getByRole("group", { name: /^Player/ }).first();
+  await player.waitFor();
+  expect(await page.getByRole("heading", { name: "DynamoDB, 2025" }).isVisible()).toBe(true);
+  const moment = player.getByRole("slider", { name: "Moment" });
+  expect(await moment.getAttribute("aria-valuetext")).toMatch(/^139 ms/);
+  // What is to come is hidden, but not half of the words beside the message that matters now.
+  const heightOf = async (part: Locator): Promise<number> => Number(await part.getAttribute("y"));
+  const baseLine = await heightOf(player.locator(".dlp-main text").filter({ hasText: "Apply 2" }).last());
+  expect(await heightOf(player.locator("rect.dlp-line"))).toBeGreaterThanOrEqual(baseLine + 3);
+
+  const verdictAfter = async (choice: RegExp): Promise<string> => {
+    await player.getByRole("button", { name: "What if …" }).click();
+    await cell.getByRole("button", { name: choice }).click({ timeout: 60_000 });
+    const verdict = await cell.locator(".future-verdict").innerText();
+    await cell.getByRole("button", { name: "Undo" }).click();
+    return verdict;
+  };
+  expect(await verdictAfter(/^Apply.* enactor1 → dns is lost$/)).toBe("Prevented, with one change");
+  expect(await verdictAfter(/^enactor1 crashes$/)).toMatch(/^It still fails, at \d+ ms: plan 2 is in force/);
+  expect(await verdictAfter(/^dns crashes$/)).toMatch(/^It fails in another way, at [\d.]+ ms: dns is down/);
+  expect(faults).toEqual([]);
+}, 120_000);
+
+test("Your turn opens the choices after the run's end, and a prevented failure leads on and gets its tick", async () => {
+  const page = await context.newPage();
+  await page.goto(`${server.origin}/failure-dynamodb.html`);
+  await page.getByRole("group", { name: /^Player/ }).press("End");
+  await page.getByRole("button", { name: "What if …" }).click();
+  const refusal = page.locator(".what-if-problem");
+  await refusal.waitFor({ timeout: 60_000 });
+  await page.getByRole("button", { name: "Your turn" }).click();
+  const first = page.locator(".what-if-choices button").first();
+  await first.waitFor();
+  expect([await first.innerText(), await refusal.count()]).toEqual(["is lost", 0]);
+  await page.getByRole("button", { name: /^Apply.* enactor1 → dns is lost$/ }).click();
+  await page.getByRole("link", { name: `Next failure: ${failures[1]!.title}` }).waitFor();
+  await page.getByRole("link", { name: "All famous failures" }).click();
+  await poll(() => page.locator(".failure-list a:has(b) strong").allInnerTexts()).toEqual(["DynamoDB, 2025"]);
+  await page.close();
+}, 120_000);
+
+test("the first page leads to the gallery, its list to a failure, and that explains itself on a phone", async () => {
+  const small = await newContext(browser, server, phone);
+  const { page, faults } = await open(small, server, "");
+  const chapters = chaptersOfTheCourse().filter(isNumberedChapter);
+  expect(await page.locator(".kicker").first().innerText()).toMatch(new RegExp(`^${chapters.length} chapters`, "i"));
+  await page
+    .getByRole("navigation", { name: "Also in the course" })
+    .getByRole("link", { name: "Famous failures" })
+    .tap();
+  const list = page.getByRole("navigation", { name: "Failures" });
+  await list.waitFor();
+  expect(await page.locator(".kicker").first().innerText()).toMatch(/^gallery · 45 minutes/i);
+  expect(await list.locator("a strong").allInnerTexts()).toEqual(failures.map(({ title }) => title));
+  expect(new Set(await list.locator("a span").allInnerTexts()).size).toBe(12);
+  expect(await page.locator(".sections a").count()).toBe(12);
+
+  const github = failures.find(({ id }) => id === "github")!;
+  await list.getByRole("link", { name: github.title }).tap();
+  await page.waitForURL(/failure-github\.html$/);
+  await twoTapsTellAll(page, github);
+  await page.getByRole("button", { name: "Your turn" }).tap();
+  await page.getByRole("button", { name: "office crashes" }).tap();
+  expect(await page.locator(".future-verdict").innerText()).toMatch(
+    /^It still fails, at 510 ms: acknowledged but lost/,
+  );
+  expect(faults).toEqual([]);
+  await small.close();
+}, 180_000);
+
+test("the first page moves, lets its reader crash a server without a kernel, and lists each chapter once", async () => {
+  const { page, faults } = await open(context, server, "");
+  const run = page.getByRole("region", { name: "Crash a server." });
+  await run.locator("circle").first().waitFor();
+  const crash = run.getByRole("button", { name: "Crash A leader" });
+  expect(await isOnScreen(crash)).toBe(true);
+  await crash.click();
+  await run.getByText(/^[B-E] leads, although one server is down/).waitFor();
+  await run.getByRole("button", { name: "Restart A down" }).click();
+  await run.getByRole("button", { name: "Crash A follower" }).waitFor();
+  expect(
+    await page
+      .getByRole("link", { name: /Two generals/ })
+      .and(page.locator(":not(.needs a)"))
+      .count(),
+  ).toBe(1);
+  expect(faults).toEqual([]);
+});

@@ -1,0 +1,238 @@
+/** An exercise with stages in its workbench: both checks, a failing run beside the code, going on from a solution, and a chart. */
+// @module-tag release
+import { readFileSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import type { Browser, Locator, Page } from "playwright-core";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { addTally, forgetful, id, solution, stub, wasteful } from "../../grading/answers/tally";
+import { copyOfTheCourse, type CourseFolder } from "../support/course";
+import { launch, newContext, open, poll, serve } from "../support/harness";
+import { hasServer, type CourseServer } from "../support/place";
+import { siteWith } from "../support/shared-site";
+import { serveFolder } from "../support/static-server";
+
+const chapter = "05-two-generals";
+const pictures = process.env["PICTURES"];
+let browser: Browser;
+let course: CourseFolder;
+let server: CourseServer;
+
+beforeAll(async () => {
+  browser = await launch();
+  course = copyOfTheCourse("committed");
+  addTally(course.path);
+  writeFileSync(course.exercise(id), stub);
+  const notebook = JSON.parse(readFileSync(course.notebook(chapter), "utf8"));
+  const cell = { cell_type: "code", id: "tally", metadata: {}, execution_count: null, outputs: [] };
+  notebook.cells = [notebook.cells[0], { ...cell, source: `await check("${id}");` }];
+  writeFileSync(course.notebook(chapter), JSON.stringify(notebook));
+  server = await serve(course, true);
+});
+afterAll(async () => {
+  await browser.close();
+  await server.close();
+  course.remove();
+});
+
+const exerciseOf = (page: Page): Locator => page.getByRole("main", { name: "Workbench" });
+const press = (page: Page, name: string) => exerciseOf(page).getByRole("button", { name, exact: true }).click();
+const says = (page: Page, text: string | RegExp) =>
+  exerciseOf(page).getByText(text).first().waitFor({ timeout: 30_000 });
+
+const lineAtCursor = (page: Page) =>
+  page.evaluate("getSelection().anchorNode.parentElement.closest('.cm-line')?.textContent");
+
+async function write(page: Page, text: string): Promise<void> {
+  await exerciseOf(page).locator(".cm-content").first().click();
+  await page.keyboard.press("ControlOrMeta+a");
+  await page.keyboard.press("Delete");
+  await page.keyboard.insertText(text);
+}
+
+async function showFirstSolution(page: Page): Promise<void> {
+  await page.getByRole("link", { name: "Open the workbench" }).click();
+  for (const name of ["Hints", "Show the solution for stage 1", "Show it"]) await press(page, name);
+}
+
+async function picture(page: Page, name: string): Promise<void> {
+  if (pictures !== undefined) await page.screenshot({ path: `${pictures}/${name}.png` });
+}
+
+// A site has only the exercises that its kernel was built with.
+test.runIf(hasServer)(
+  "is taken from the first stage to a figure at par",
+  async () => {
+    const context = await newContext(browser, server, { viewport: { width: 1366, height: 768 } });
+    const { page, faults } = await open(context, server, chapter);
+    await showFirstSolution(page);
+    await write(page, "// mine");
+    await press(page, "Go on from this solution");
+    await poll(() => readFileSync(course.exercise(id), "utf8")).toContain(forgetful);
+    await press(page, "Check");
+    await says(page, "Quick check: 2 of 3 stages passed");
+    await says(page, "Next is stage 3: Cost");
+    await says(page, "goes on from the course's solution of stage 1");
+    expect(await server.ask(`course/exercises/${id}/kept`)).toMatchObject([
+      { content: expect.stringContaining(forgetful) },
+      { content: "// mine" },
+    ]);
+    expect(await exerciseOf(page).locator(".points").textContent()).toBe("0 of 10 points");
+
+    await press(page, "Check thoroughly");
+    await says(page, "Broken rule: the sum survives a rare crash");
+    await press(page, "Hints");
+    await says(page, "Hint 1 of 2 for stage 2");
+    await poll(() => exerciseOf(page).locator(".points").textContent()).toBe("2 of 10 points");
+    await says(page, "printed the sum becomes 1");
+    await exerciseOf(page).locator(".step-line", { hasText: "state.sum = next" }).click();
+    await page.keyboard.press("End");
+    await page.keyboard.press("ArrowLeft");
+    await says(page, "next = 1");
+    await page.keyboard.press("F12");
+    await poll(() => lineAtCursor(page)).toContain("const next");
+    await picture(page, "stages-failing");
+
+    // The line that a message names is a link.
+    await write(page, solution.replace("state.sum = next;", 'if (next > 0) throw new Error("not yet");'));
+    await press(page, "Check");
+    await exerciseOf(page).getByRole("button", { name: "tally.ts:12" }).first().click();
+    await poll(() => lineAtCursor(page)).toContain("not yet");
+
+    // This one does not come to an end after a crash, and takes no steps meanwhile.
+    await write(page, solution.replace("saved) => (", "saved) => (saved && /(a+)+b/.test('a'.repeat(60)), "));
+    await press(page, "Check thoroughly");
+    await poll(() => exerciseOf(page).locator(".check-progress").textContent()).toBe(
+      "Stage 2: the sum survives a rare crash",
+    );
+    await picture(page, "stages-progress");
+    await press(page, "Stop");
+    await says(page, "the check was stopped before its end");
+    await exerciseOf(page).getByRole("button", { name: "Stage 2: Crash, stopped" }).waitFor();
+
+    await write(page, `/(a+)+b/.test("a".repeat(60));\n${solution}`);
+    await press(page, "Check");
+    await exerciseOf(page).locator(".check-progress").waitFor();
+    await picture(page, "stages-quick");
+    await press(page, "Stop");
+    await exerciseOf(page).getByRole("button", { name: "Check", exact: true }).waitFor();
+    await says(page, "the check was stopped before its end");
+
+    await write(page, wasteful);
+    await press(page, "Check");
+    await says(page, "messages per addition: 3 (par 2)");
+    await write(page, solution);
+    await page.keyboard.press("ControlOrMeta+f");
+    await exerciseOf(page).getByRole("textbox", { name: "Find" }).pressSequentially("state.sum");
+    await poll(() => exerciseOf(page).locator(".cm-searchMatch").count()).toBe(4);
+    await press(page, "Check thoroughly");
+    await says(page, "(par 2, reached); before: 3");
+    await exerciseOf(page).locator(".measures .chart-place svg").waitFor();
+    await poll(() => exerciseOf(page).locator(".points").textContent()).toBe("✓ 10 of 10 points");
+    await picture(page, "stages-passed");
+    await press(page, "Changes since stage 3 passed");
+    await exerciseOf(page).locator(".cm-deletedLine", { hasText: "amount: 0" }).waitFor();
+    await picture(page, "stages-versions");
+    await page.goBack();
+    await page.locator("[data-exercise]").getByText("10 of 10 points").waitFor();
+    await picture(page, "stages-chapter");
+    expect(faults).toEqual([]);
+    await context.close();
+  },
+  180_000,
+);
+
+/** Runs in the page: how many of these elements are in the window, with nothing in front of them. */
+const inView = (selector: string): string => `[...document.querySelectorAll(".workbench ${selector}")].filter((one) => {
+  const { left, top, bottom } = one.getBoundingClientRect();
+  return [top + 2, bottom - 2].every((y) => one.contains(document.elementFromPoint(left + 5, y)));
+}).length`;
+
+test.runIf(hasServer)(
+  "at 1366 × 768, thirty lines, the broken rule and the storyboard are in view together",
+  async () => {
+    const store = "24-build-a-store/store";
+    const right = readFileSync(`${course.path}/solutions/${store}.ts`, "utf8");
+    writeFileSync(course.exercise(store), right.replace("if (entries.length > 0) save(state, out);", ""));
+    const context = await newContext(browser, server, { viewport: { width: 1366, height: 768 } });
+    onTestFinished(() => context.close());
+    const page = await context.newPage();
+    await page.goto(`${server.origin}/24-build-a-store.html#workbench-store`);
+    await press(page, "Check");
+    // Four stages are judged, and a failure is shrunk.
+    await exerciseOf(page).getByText("Show how your code fails stage 4").click({ timeout: 120_000 });
+    await page.locator(".story-frame", { hasText: "gets Request from" }).first().click();
+    const marked = page.locator(".step-line", { hasText: "state.log.push" });
+    await marked.hover({ position: { x: 80, y: 8 } });
+    await page
+      .locator(".step-value")
+      .getByText(/^state\.log = .* before this step/)
+      .waitFor();
+    await picture(page, "stages-storyboard");
+    await page.mouse.move(0, 0);
+    await poll(() => page.evaluate(inView(".cm-line"))).toBeGreaterThanOrEqual(30);
+    expect(await page.evaluate(inView(".broken-rule"))).toBe(1);
+    expect(await page.evaluate(inView(".story-frame"))).toBeGreaterThanOrEqual(5);
+    const cutOff = await page
+      .locator(".stage-tabs, .stage-tabs span")
+      .evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).length);
+    expect(cutOff).toBe(0);
+    await page.evaluate(readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8"));
+    const violations = "axe.run('.workbench').then((all) => all.violations.map((one) => [one.id, one.nodes[0].html]))";
+    expect(await page.evaluate(violations)).toEqual([]);
+
+    // At 400% zoom the editor still has room for several lines.
+    const size = page.viewportSize()!;
+    await page.setViewportSize({ width: 320, height: 256 });
+    await poll(async () => (await page.locator(".workbench-editor").boundingBox())!.height).toBeGreaterThan(6 * 17);
+    await page.setViewportSize(size);
+
+    // The marks follow an edit above them, also into the whole run.
+    await marked.click();
+    for (const key of ["ArrowUp", "End", "Enter"]) await page.keyboard.press(key);
+    await press(page, "Open the whole run");
+    await exerciseOf(page).getByRole("slider", { name: "Moment" }).waitFor();
+    await marked.waitFor();
+
+    await page.evaluate("Object.defineProperty(navigator, 'clipboard', { value: undefined }), null");
+    await exerciseOf(page).getByText("Code to replay this run").click();
+    await press(page, "Copy");
+    await says(page, "The code is selected");
+    const code = await exerciseOf(page).locator(".replay pre").textContent();
+    expect(await page.evaluate("getSelection().getRangeAt(0).toString()")).toBe(code);
+  },
+  180_000,
+);
+
+// It brings its own site, so one place is enough.
+test.runIf(hasServer)(
+  "on a site, a thorough check awards the points of the store's first stage, and a quick one can be stopped",
+  async () => {
+    const files = await serveFolder(await siteWith("24"), "/some/course/");
+    onTestFinished(() => files.close());
+    const context = await browser.newContext({ viewport: { width: 1366, height: 768 } });
+    const site = { origin: files.address.replace(/\/$/, ""), enter: () => Promise.resolve() };
+    const { page, faults } = await open(context, site, "24-build-a-store");
+    await showFirstSolution(page);
+    await press(page, "Go on from this solution");
+    await says(page, "Continued from the course's solution of stage 1");
+    await press(page, "Check thoroughly");
+    // The rule is listed while the check is still under way, so only the points show its end.
+    await exerciseOf(page)
+      .locator(".points", { hasText: /^10 of 100 points$/ })
+      .waitFor({ timeout: 120_000 });
+    await exerciseOf(page).getByText("No two servers ever lead the same epoch").first().waitFor();
+    await picture(page, "stages-site");
+
+    await write(page, '/(a+)+b/.test("a".repeat(60)); export const server = 1, view = 1;');
+    await press(page, "Check");
+    await press(page, "Stop");
+    await says(page, "the check was stopped before its end");
+
+    await page.goto(files.address);
+    await page.locator(".map-row").getByText("30 min + several evenings").waitFor();
+    if (pictures !== undefined) await page.screenshot({ path: `${pictures}/stages-home.png` });
+    expect(faults).toEqual([]);
+    await context.close();
+  },
+  180_000,
+);

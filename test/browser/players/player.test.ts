@@ -1,0 +1,170 @@
+/** The player in the course's own chapters, at a desk, on a phone and on a wall; and long runs, played to their end. */
+// @module-tag release
+import { writeFileSync } from "node:fs";
+import type { Browser, Locator, Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
+import { copyOfTheCourse, type CourseFolder } from "../support/course";
+import { cellOf, launch, newContext, open, poll, run, scrollTo, TestServer } from "../support/harness";
+import {
+  answerIsInWindow,
+  buttonOf,
+  chooseFromMenu,
+  clickBeside,
+  isInWindow,
+  momentOf,
+  standingStill,
+  timesWhilePressing,
+  touchPlayer,
+  openMore,
+} from "../support/player-parts";
+
+let course: CourseFolder;
+let server: TestServer;
+let browser: Browser;
+let faults: readonly string[] = [];
+
+beforeAll(async () => {
+  course = copyOfTheCourse("committed");
+  server = new TestServer(course, true);
+  [browser] = await Promise.all([launch(), server.start()]);
+});
+afterEach(async () => {
+  await Promise.all(browser.contexts().map((context) => context.close()));
+  expect(faults).toEqual([]);
+});
+afterAll(async () => {
+  await browser?.close();
+  await server?.close();
+  course?.remove();
+});
+
+async function pageOf(chapter: string, width: number, height: number): Promise<Page> {
+  const context = await newContext(browser, server, { viewport: { width, height }, hasTouch: width < 500 });
+  const opened = await open(context, server, chapter);
+  ({ faults } = opened);
+  return opened.page;
+}
+
+const allInView = [true, true, true, true];
+
+describe.each([
+  [1360, 900],
+  [390, 844],
+])("at %i × %i, the answer is in view without scrolling", (width, height) => {
+  test("chapter 05: the reply is lost, and Bob is inserted twice", async () => {
+    const cell = cellOf(await pageOf("05-two-generals", width, height), "quiet-day");
+    await scrollTo(cell.locator(".outputs"));
+    await cell.page().emulateMedia(standingStill);
+    await touchPlayer(cell);
+    await cell.getByRole("button", { name: "Step forward" }).click();
+    await cell.getByRole("button", { name: "Reply is on its way from replica to primary" }).click();
+    await chooseFromMenu(cell, "is lost");
+    expect(await cell.locator(".future-first").innerText()).toContain(
+      "Now: Bob is stored twice. Before: Bob is stored once.",
+    );
+    await poll(() => answerIsInWindow(cell)).toEqual(allInView);
+  }, 180_000);
+
+  test.each([
+    ["12-leader-election", "fenced", "A", "is cut off"],
+    ["15-raft-log", "sam-and-ben", "C", "crashes"],
+  ])(
+    "%s: %s",
+    async (chapter, id, node, verb) => {
+      const cell = cellOf(await pageOf(chapter, width, height), id);
+      await scrollTo(cell);
+      await clickBeside(cell, node, 0, 0.3);
+      expect(await chooseFromMenu(cell, verb)).toContain(`What if ${node} ${verb} at`);
+      await poll(() => answerIsInWindow(cell)).toEqual(allInView);
+    },
+    180_000,
+  );
+});
+
+/** The size on the screen of the smallest letters in a player and around it. */
+function smallestLetters(cell: Locator): Promise<number> {
+  return cell.page().evaluate<number>(`(() => {
+    const output = document.activeElement.closest(".player-output");
+    const parts = [output, output.querySelector(".player-host").shadowRoot].flatMap((root) => [...root.querySelectorAll("*")]);
+    const written = parts.filter((part) => part.checkVisibility() && part.tagName !== "title" &&
+      [...part.childNodes].some((child) => child.nodeType === Node.TEXT_NODE && child.data.trim() !== ""));
+    const scale = (part) => (part.ownerSVGElement ? part.getScreenCTM().d : part.currentCSSZoom);
+    return Math.min(...written.map((part) => Math.round(10 * parseFloat(getComputedStyle(part).fontSize) * scale(part)) / 10));
+  })()`);
+}
+
+test("on a wall of 1280 × 720, keys step through a run, and drawing and choices are seen together in large letters", async () => {
+  const page = await pageOf("14-raft-election", 1280, 720);
+  const present = async (id: string): Promise<Locator> => {
+    await page.goto("about:blank");
+    await page.goto(`${server.origin}/14-raft-election.html?present#cell-${id}`);
+    await page.locator("html[data-live]").waitFor({ state: "attached" });
+    await scrollTo(cellOf(page, id));
+    return cellOf(page, id);
+  };
+  const election = await present("player");
+  await clickBeside(election, "B", 0, 0.4);
+  await election.getByRole("menu").waitFor();
+  const [slide, clicked] = [await page.locator(".presenter-step").innerText(), await momentOf(election)];
+  await page.keyboard.press("ArrowRight");
+  expect(await momentOf(election)).not.toBe(clicked);
+  await page.keyboard.press("n");
+  expect(await momentOf(election)).toMatch(/A crashes$/);
+  expect(await page.locator(".presenter-step").innerText()).toBe(slide);
+  expect(await smallestLetters(election)).toBeGreaterThanOrEqual(18);
+  await clickBeside(election, "B", 0, 0.4);
+  await chooseFromMenu(election, "crashes");
+  await poll(() => answerIsInWindow(election)).toEqual(allInView);
+  expect(await smallestLetters(election)).toBeGreaterThanOrEqual(18);
+
+  const byHand = await present("by-hand");
+  await buttonOf(byHand, "What next …").click();
+  for (const step of ["A's “election” timer fires", "B receives “RequestVote (term 1)” from A"]) {
+    await buttonOf(byHand, step).waitFor({ timeout: 90_000 });
+    const parts = [buttonOf(byHand, step), byHand.locator(".what-if"), byHand.locator(".dlp-panes")];
+    await poll(() => Promise.all(parts.map(isInWindow))).toEqual([true, true, true]);
+    expect(await smallestLetters(byHand)).toBeGreaterThanOrEqual(18);
+    await buttonOf(byHand, step).click();
+  }
+}, 240_000);
+
+test("quiet runs are played and stepped to their end", async () => {
+  const lengths = { nine: 9000, long: 87_000 };
+  const cells = Object.entries(lengths).map(([id, untilMs]) => ({
+    cell_type: "code",
+    id,
+    metadata: {},
+    execution_count: null,
+    outputs: [],
+    source: `import { player, raft, simulate } from "distlab";
+player(simulate({ protocol: raft({ members: 5, firstLeader: "A" }), untilMs: ${untilMs} }));`,
+  }));
+  writeFileSync(course.notebook("quiet"), JSON.stringify({ cells, metadata: {}, nbformat: 4, nbformat_minor: 5 }));
+  const page = await pageOf("quiet", 1360, 900);
+  for (const [id, untilMs] of Object.entries(lengths)) {
+    const cell = cellOf(page, id);
+    await run(page, id);
+    const slider = cell.getByRole("slider");
+    await poll(async () => Number(await slider.getAttribute("max"))).toBeGreaterThan(untilMs / 5);
+    await openMore(cell);
+    await cell.getByLabel("Speed").selectOption("4");
+    await buttonOf(cell, "Play").click();
+    await buttonOf(cell, "To the end").and(page.locator(":disabled")).waitFor({ timeout: 400_000 });
+    expect(parseFloat(await momentOf(cell))).toBeGreaterThan(untilMs - 60);
+    await slider.fill(String(Math.round(Number(await slider.getAttribute("max")) * 0.9)));
+    await poll(async () => parseFloat(await momentOf(cell))).toBeLessThan(untilMs * 0.92);
+    const times = [parseFloat(await momentOf(cell)), ...(await timesWhilePressing(cell, "Step forward"))];
+    expect(times).toEqual(times.toSorted((one, other) => one - other));
+    expect(times.at(-1)).toBeGreaterThan(untilMs - 60);
+  }
+}, 900_000);
+
+test("chapter 15's whole run ends at its last event", async () => {
+  const cell = cellOf(await pageOf("15-raft-log", 1360, 900), "sam-and-ben");
+  await run(cell.page(), "sam-and-ben");
+  await poll(() => cell.locator(".dlp-mark").getByText("A leads").count()).toBe(1);
+  await cell.getByRole("slider").focus();
+  const times = await timesWhilePressing(cell, "Step forward");
+  expect(times).toEqual(times.toSorted((one, other) => one - other));
+  expect(times.at(-1)).toBeGreaterThan(1000);
+}, 180_000);

@@ -1,0 +1,60 @@
+/** On a site, each famous failure has an address with a preview, and explains itself on a phone within two taps. */
+// @module-tag release
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { Browser } from "playwright-core";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { writeSite } from "../../../app/cli/site/write";
+import { Writer } from "../../../app/cli/terminal";
+import { failures, phone, twoTapsTellAll } from "../support/failure-page";
+import { launch } from "../support/harness";
+import { serveFolder, type StaticServer } from "../support/static-server";
+import { openMore } from "../support/player-parts";
+
+const root = join(import.meta.dirname, "../../..");
+const out = mkdtempSync(join(tmpdir(), "distlab-failures-"));
+let browser: Browser;
+let site: StaticServer;
+
+beforeAll(async () => {
+  const paths = [join(root, "notebooks/famous-failures.ipynb")];
+  await writeSite({ out, solutions: false, paths }, { root, cwd: root, out: new Writer({ write: () => true }, {}) });
+  [browser, site] = await Promise.all([launch(), serveFolder(out, "/some/course/")]);
+}, 300_000);
+afterAll(async () => {
+  await browser?.close();
+  await site?.close();
+  rmSync(out, { recursive: true, maxRetries: 5 });
+});
+
+test.each(failures)("$title", { timeout: 180_000 }, async (failure) => {
+  const page = await browser.newPage(phone);
+  await page.goto(`${site.address}failure-${failure.id}.html`);
+  const picture = await page.locator('meta[property="og:image"]').getAttribute("content");
+  expect((await page.request.get(new URL(picture!, site.address).href)).ok()).toBe(true);
+  await twoTapsTellAll(page, failure);
+  await page.close();
+});
+
+test("a site that names no address gives links to its own", { timeout: 180_000 }, async () => {
+  const address = "https://course.example/some/course/";
+  const reader = async (link: string) => {
+    const page = await browser.newPage({ permissions: ["clipboard-read", "clipboard-write"], serviceWorkers: "block" });
+    await page.route("**/*", (route) =>
+      route.fulfill({ path: join(out, route.request().url().slice(address.length)) }),
+    );
+    await page.goto(link);
+    return page;
+  };
+  const page = await reader(`${address}failure-redis.html`);
+  await page.getByRole("button", { name: "What prevents it?" }).click();
+  await page.locator(".future-head").waitFor();
+  await openMore(page.locator(".player-output"));
+  await page.getByRole("button", { name: "Copy link" }).click();
+  await page.locator(".banner", { hasText: "The link was copied" }).waitFor();
+  const link = (await page.evaluate("navigator.clipboard.readText()")) as string;
+  expect(link).toContain(`${address}failure-redis.html#run-4-redis-run_`);
+  const other = await reader(link);
+  expect(await other.locator(".future-head").innerText()).toBe(await page.locator(".future-head").innerText());
+});

@@ -1,0 +1,35 @@
+/** A table of verdicts: a click plays that verdict's run, which can be changed and sent like any other. */
+import { expect, test } from "vitest";
+import { cellOf, open, poll, run, type } from "../support/harness";
+import { openMore } from "../support/player-parts";
+import { button, change, copied, opened, playerIn, seen, sender, server, stageOf } from "../support/two-readers";
+
+const code = `import { crashEverywhere, rowStore, sequential, show } from "distlab";
+const db = rowStore({ count: 0 }).at("db");
+function* addOne() { const { count } = yield* db.load(); yield* db.save({ count: count + 1 }); }
+show(crashEverywhere({ ann: sequential(addOne), db: rowStore({ count: 0 }) }, "ann", ({ db }) => db.count));`;
+
+test("each verdict has its colour and its own run, also for the receiver of a link", { timeout: 240_000 }, async () => {
+  const { page } = await open(sender, server, "");
+  await page.getByLabel("Title of the new notebook").fill("Verdicts");
+  await button(page, "New notebook").click();
+  await type(page, "first", code);
+  await run(page, "first");
+  const cell = cellOf(page, "first");
+  const [right, wrong] = [button(cell, /^db.load, verdict: ✓/), button(cell, /^db.save, verdict: ✗/)];
+  const colours = await Promise.all(
+    [right, wrong].map((one) => one.evaluate((it) => it.ownerDocument.defaultView.getComputedStyle(it).color)),
+  );
+  expect(colours).toEqual(["rgb(31, 122, 77)", "rgb(179, 38, 30)"]);
+  await right.click();
+  await poll(() => playerIn(cell).textContent()).toContain("save count 1");
+  expect(await playerIn(cell).textContent()).not.toContain("save count 2");
+  await wrong.dblclick();
+  await poll(() => playerIn(cell).textContent()).toContain("save count 2");
+  await change(cell, "db crashes");
+
+  const other = await opened(await copied(page, button(await openMore(cell), "Copy link")));
+  await button(other, "Run").click();
+  expect(await seen(stageOf(other))).toEqual(await seen(cell));
+  expect(await button(stageOf(other), /^db.save/).getAttribute("aria-pressed")).toBe("true");
+});

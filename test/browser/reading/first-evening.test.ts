@@ -1,0 +1,212 @@
+/** What a new reader does in the first evening, at the pace of a person: types, hesitates, clicks twice, deletes by mistake. */
+// @module-tag release
+import type { Browser, BrowserContext, Locator, Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import type { CourseFolder } from "../support/course";
+import { fixtureCourse, startOwnNotebook } from "../support/fixture";
+import {
+  cellOf,
+  chooseForCell,
+  ended,
+  launch,
+  newContext,
+  open,
+  outputOf,
+  poll,
+  run,
+  serve,
+  textOf,
+  type as typeInto,
+} from "../support/harness";
+import { keepsWork, type CourseServer } from "../support/place";
+
+let browser: Browser;
+let course: CourseFolder;
+let server: CourseServer;
+let context: BrowserContext;
+const chapter = "14-raft-election";
+const exercise = "14-raft-election/request-vote";
+
+beforeAll(async () => {
+  browser = await launch();
+  course = fixtureCourse();
+  server = await serve(course);
+});
+afterAll(async () => {
+  await browser.close();
+  await server.close();
+  course.remove();
+});
+beforeEach(async () => {
+  course.restore();
+  context = await newContext(browser, server);
+});
+afterEach(async () => {
+  await context.close();
+  await server.endKernels();
+});
+
+/** Long enough for a list of completions to open. */
+const hesitateMs = 300;
+
+/** Types lines as a person does: a moment before each Enter. @returns what stands there then, line by line */
+async function writeLines(page: Page, editor: Locator, lines: readonly string[]): Promise<readonly string[]> {
+  await editor.click();
+  await page.keyboard.press("ControlOrMeta+a");
+  await page.keyboard.press("Delete");
+  for (const line of lines) {
+    await page.keyboard.type(line, { delay: 15 });
+    await page.waitForTimeout(hesitateMs);
+    await page.keyboard.press("Enter");
+  }
+  return (await editor.locator(".cm-line").allTextContents()).map((line) => line.trim());
+}
+
+/** Each ends in something that is complete. The editor closes no bracket or quote that is typed. */
+const lines = [
+  "const a = 5",
+  "let total = 0.5",
+  "const n = 1_000",
+  'const name = "x"',
+  "const tick = `y`",
+  "total += n",
+  "const part = a",
+  "const parts = [part]",
+  "total *= part",
+  "const half = total / 2 // ab",
+  "leade",
+];
+
+describe("Enter begins a new line and changes nothing that was typed", () => {
+  test("in a chapter, whose kernel knows many names", async () => {
+    const { page } = await open(context, server, chapter);
+    await run(page, "first");
+    const editor = cellOf(page, "last").locator(".cm-content");
+    expect(await writeLines(page, editor, lines)).toEqual([...lines, ""]);
+  });
+
+  test("in an exercise", async () => {
+    const { page } = await open(context, server, chapter);
+    const editor = page.locator(`[data-exercise="${exercise}"] .cm-content`);
+    await editor.waitFor();
+    expect(await writeLines(page, editor, lines)).toEqual([...lines, ""]);
+  });
+
+  if (keepsWork) {
+    test("in a new notebook", async () => {
+      const { page } = await open(context, server, "");
+      await page.getByRole("textbox", { name: "Title of the new notebook" }).fill("My first try");
+      await page.keyboard.press("Enter");
+      const editor = cellOf(page, "first").locator(".cm-content");
+      await editor.waitFor();
+      await run(page, "first").catch(() => undefined);
+      expect(await writeLines(page, editor, lines)).toEqual([...lines, ""]);
+    });
+  }
+
+  test("and Tab takes what a list offers, as does Enter after an arrow key", async () => {
+    const { page } = await open(context, server, chapter);
+    await run(page, "first");
+    await typeInto(page, "last", "");
+    await page.keyboard.type("lead", { delay: 15 });
+    const list = page.locator(".cm-tooltip-autocomplete li");
+    await list.getByText("leader").waitFor();
+    await page.keyboard.press("Tab");
+    await poll(() => textOf(page, "last")).toBe("leader");
+    await page.keyboard.type("; lead", { delay: 15 });
+    await list.getByText("leader").waitFor();
+    await page.keyboard.press("ArrowDown");
+    await page.keyboard.press("Enter");
+    await poll(() => textOf(page, "last")).toBe("leader; leader");
+  });
+});
+
+test("a cell's errors are underlined while one types, but no name of a cell that has not run yet", async () => {
+  const { page } = await open(context, server, chapter);
+  const underlined = (): Promise<string[]> => cellOf(page, "last").locator(".cm-lintRange-error").allTextContents();
+  await typeInto(page, "last", "leader.length;\nconst for = 1;");
+  await expect.poll(underlined, { timeout: 90_000 }).toContain("for");
+  expect(await underlined()).not.toContain("leader");
+  await run(page, "first");
+  await typeInto(page, "last", "leader.lenght;");
+  await poll(underlined).toEqual(["lenght"]);
+  await typeInto(page, "last", "leader.length;");
+  await poll(underlined).toEqual([]);
+});
+
+/** Two clicks of an eager hand. */
+async function clickTwice(button: Locator): Promise<void> {
+  const { x, y, width, height } = (await button.boundingBox())!;
+  const { mouse } = button.page();
+  await mouse.click(x + width / 2, y + height / 2);
+  await button.page().waitForTimeout(180);
+  await mouse.click(x + width / 2, y + height / 2, { clickCount: 2 });
+}
+
+describe("a second click does not undo the first", () => {
+  test("on Run: the cell runs once, to its end; on Interrupt: it does not run again", async () => {
+    const { page } = await open(context, server, chapter);
+    await typeInto(page, "last", "await new Promise((done) => setTimeout(done, 1500));\n'all of it'");
+    const button = (name: string): Locator => cellOf(page, "last").getByRole("button", { name, exact: true });
+    await clickTwice(button("Run"));
+    await ended(page, "last");
+    expect(await outputOf(page, "last").innerText()).toContain("all of it");
+    const number = await cellOf(page, "last").locator(".run-number").textContent();
+    await button("Run").click();
+    await page.waitForTimeout(800);
+    await clickTwice(button("Interrupt"));
+    await page.waitForTimeout(1000);
+    expect(await button("Run").isVisible()).toBe(true);
+    expect(await cellOf(page, "last").locator(".run-number").textContent()).not.toBe(number);
+    await outputOf(page, "last").getByText("Interrupted").first().waitFor();
+  });
+
+  test("on Run all, in the bar", async () => {
+    const { page } = await open(context, server, "05-two-generals");
+    await typeInto(page, "one", "const one = 1;\nawait new Promise((done) => setTimeout(done, 1500));\none;");
+    await clickTwice(page.locator(".toolbar").getByRole("button", { name: "Run all" }));
+    await ended(page, "three");
+    expect(await outputOf(page, "three").innerText()).toContain("3");
+  });
+});
+
+describe("what one key takes away can be had back with a click", () => {
+  test.runIf(keepsWork).each([
+    ["x", "x"],
+    ["d d", "d", "d"],
+  ])("%s", async (_, ...keys) => {
+    const { page } = await open(context, server, "");
+    await startOwnNotebook(page);
+    await cellOf(page, "title").focus();
+    for (const key of keys) await page.keyboard.press(key);
+    await poll(() => cellOf(page, "title").count()).toBe(0);
+    const banner = page.locator(".banner").filter({ hasText: "“# My notebook" });
+    await banner.getByRole("button", { name: "Undo" }).click();
+    await cellOf(page, "title").getByText("My notebook").waitFor();
+    expect(await banner.count()).toBe(0);
+  });
+
+  test("and so can an output that was cleared", async () => {
+    const { page } = await open(context, server, chapter);
+    await run(page, "first");
+    await chooseForCell(page, "first", "Clear output");
+    await poll(() => outputOf(page, "first").count()).toBe(0);
+    await page.locator(".banner").getByRole("button", { name: "Undo" }).click();
+    await poll(() => outputOf(page, "first").count()).toBe(1);
+    expect(await outputOf(page, "first").innerText()).toContain("C");
+  });
+});
+
+test("Back returns to where a link in the outline was clicked, then leaves the chapter", async () => {
+  const { page } = await open(context, server, chapter);
+  const links = page.getByRole("navigation", { name: "On this page" }).first();
+  const top = (): Promise<unknown> => page.evaluate("Math.round(scrollY)");
+  await links.getByRole("link", { name: "Your turn" }).click();
+  await poll(top).not.toBe(0);
+  const below = await top();
+  await page.goBack();
+  await poll(top).toBe(0);
+  expect(page.url()).toContain(chapter);
+  await page.goForward();
+  await poll(async () => Math.abs(Number(await top()) - Number(below)) < 5).toBe(true);
+});

@@ -1,0 +1,25 @@
+/** A class opens the course in the same minute, over a line of 10 Mbit/s; then the server goes away. */
+// @module-tag release
+import type { Browser } from "playwright-core";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { visitTogether } from "../support/first-visits";
+import { launch } from "../support/harness";
+import { sharedSite } from "../support/shared-site";
+import { tenMegabits } from "../support/static-server";
+
+let browser: Browser;
+
+beforeAll(async () => {
+  browser = await launch();
+});
+afterAll(async () => {
+  await browser?.close();
+});
+
+test("thirty readers have a first result within a minute, and go on without the server", async () => {
+  const together = { readers: 30, line: tenMegabits };
+  const { firstResultMs, unedited, edited } = await visitTogether(await sharedSite(), browser, together);
+  expect(firstResultMs).toBeLessThan(60_000);
+  expect(unedited).toContain("10 Bob");
+  expect(edited).toContain("42");
+}, 600_000);

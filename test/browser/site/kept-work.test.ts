@@ -1,0 +1,83 @@
+/** On a site, what a reader writes is in the browser only: the page says when it is not saved, and when it will be deleted. */
+import type { Browser, BrowserContext, BrowserContextOptions, Page } from "playwright-core";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { launch, poll } from "../support/harness";
+import { sharedSite } from "../support/shared-site";
+import { serveFolder, type StaticServer } from "../support/static-server";
+
+const id = "05-two-generals/idempotent-receiver";
+/** Where pictures go, when they are wanted. */
+const pictures = process.env["PICTURES"];
+
+let browser: Browser;
+let server: StaticServer;
+beforeAll(async () => {
+  server = await serveFolder(await sharedSite(), "/some/course/");
+  browser = await launch();
+});
+afterAll(async () => {
+  await browser?.close();
+  await server?.close();
+});
+
+async function newReader(options?: BrowserContextOptions): Promise<BrowserContext> {
+  const context = await browser.newContext(options);
+  onTestFinished(() => context.close());
+  return context;
+}
+
+const exerciseOn = (page: Page) => page.locator(`[data-exercise="${id}"]`);
+
+/** Writes at the beginning of the answer. */
+async function write(page: Page, text: string): Promise<void> {
+  await exerciseOn(page).locator(".cm-content").first().click();
+  await page.keyboard.press("ControlOrMeta+Home");
+  await page.keyboard.insertText(text);
+}
+
+async function openExercise(context: BrowserContext): Promise<Page> {
+  const page = await context.newPage();
+  await page.addInitScript("if (self === top) localStorage.setItem('distlab:outcomes', 'shown')");
+  await page.goto(`${server.address}#/05-two-generals`);
+  await exerciseOn(page).waitFor();
+  // Wait until all cells are laid out, so that nothing moves later.
+  await page.locator(".is-far").first().waitFor({ state: "detached" });
+  return page;
+}
+
+const saved = (page: Page) => exerciseOn(page).locator('[data-answer="saved"]');
+
+test("on a full disk the page says that an answer is not saved, and the text stays until it is", async () => {
+  const context = await newReader();
+  const page = await openExercise(context);
+  const session = await context.newCDPSession(page);
+  const { origin } = new URL(server.address);
+  await session.send("Storage.overrideQuotaForOrigin", { origin, quotaSize: 1 });
+  await write(page, `// mine\n`);
+  await exerciseOn(page).getByText("not saved: this browser has no space left").waitFor();
+  if (pictures !== undefined) await page.screenshot({ path: `${pictures}/full-disk.png` });
+  expect(await exerciseOn(page).locator(".cm-content").first().textContent()).toContain("// mine");
+  await session.send("Storage.overrideQuotaForOrigin", { origin });
+  await saved(page).waitFor();
+  await page.reload();
+  await poll(() => exerciseOn(page).locator(".cm-content, .still-code").first().textContent()).toContain("// mine");
+});
+
+test("where the browser deletes work after a week, the home page reminds the reader of the file, and a phone sends it", async () => {
+  const context = await newReader({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
+  await context.addInitScript(`
+    Object.defineProperty(navigator, "vendor", { get: () => "Apple Computer, Inc." });
+    navigator.canShare = () => true;
+    navigator.share = async ({ files }) => { globalThis.shared = files[0].name; };`);
+  const page = await openExercise(context);
+  await write(page, "// mine\n");
+  await saved(page).waitFor();
+  await page.goto(server.address);
+  const reminder = page.getByRole("note").filter({ hasText: "if you use it on seven days without visiting this site" });
+  await reminder.waitFor();
+  if (pictures !== undefined) await page.screenshot({ path: `${pictures}/reminder.png`, fullPage: true });
+  await reminder.getByRole("button").click();
+  await poll(() => page.evaluate("globalThis.shared")).toBe("distlab-work.json.txt");
+  await poll(() => reminder.count()).toBe(0);
+  await page.getByRole("button", { name: "Send the file" }).waitFor();
+});

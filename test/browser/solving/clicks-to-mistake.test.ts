@@ -1,0 +1,107 @@
+/**
+ * How far a learner is from the mistake. Wrong answers are drawn at random and checked in the page. A step in a list is
+ * one click away, and in a player each step takes a click. The report also says how many clicks a reader needs who never
+ * jumps. `DISTLAB_DRAW=7` draws ten others.
+ */
+// @module-tag release
+import type { Locator, Page } from "playwright-core";
+import { expect, test } from "vitest";
+import { createRandom } from "../../../lib/sim/random";
+import { firstFailure } from "../support/answer-lines";
+import { copyOfTheCourse } from "../support/course";
+import { launch, newContext, open, poll, scrollTo, serve } from "../support/harness";
+import { grading, root } from "../../grading/answers/both-ways";
+import { exercisesWithCode, mistakenLines, mistakenStep, wrongAnswersTo } from "../../grading/answers/mistakes";
+import type { WrongAnswer } from "../../grading/answers/mistakes";
+
+const draw = Number(process.env["DISTLAB_DRAW"] ?? 30);
+const clicksMost = 6;
+
+const checked = ({ id, source }: WrongAnswer, only?: string) =>
+  grading.checkFile({ root, id, source, types: false, drawings: "none", lines: true, ...(only ? { only } : {}) });
+
+/** Whether nothing hides an element, and it is in the window. */
+const isOnScreen = (line: Locator): Promise<boolean> =>
+  line.evaluate((element) => {
+    const { left, top } = element.getBoundingClientRect();
+    return element.contains(element.ownerDocument.elementFromPoint(left + 10, top + 8));
+  });
+
+/** Counts the clicks to an event, up to one more than are allowed. */
+async function stepTo(failure: Locator, event: number, clicks = 0): Promise<number> {
+  const shown = async (): Promise<number> => Number(await failure.locator(".code-panel").getAttribute("data-event"));
+  const now = await shown();
+  if (now === event || clicks > clicksMost) return clicks;
+  await failure.getByRole("button", { name: now > event ? "Step back" : "Step forward" }).click();
+  await poll(shown).not.toBe(now);
+  return stepTo(failure, event, clicks + 1);
+}
+
+/** To unfold lines is a click, and so is to scroll within the code. */
+async function reveal(failure: Locator, numbers: readonly number[]): Promise<number | string> {
+  const lines = failure.locator(numbers.map((number) => `.code-line[data-line="${number}"]`).join(", "));
+  let clicks = 0;
+  // oxlint-disable-next-line no-await-in-loop -- one click after the other
+  for (; (await lines.count()) === 0; clicks++) {
+    const fold = failure.locator(".code-fold").first();
+    // oxlint-disable-next-line no-await-in-loop -- one click after the other
+    if (!(await fold.isVisible().then(async (is) => is && fold.click().then(() => true))))
+      return "the line is not shown";
+  }
+  await scrollTo(failure.locator(".code-panel"));
+  const seen = await Promise.all((await lines.all()).map((line) => isOnScreen(line)));
+  return seen.includes(true) ? clicks : clicks + 1;
+}
+
+/** The number of clicks, or why the mistake is not reached. */
+async function clicksTo(page: Page, wrong: WrongAnswer): Promise<number | string> {
+  const { name, stepped } = (await checked(wrong)).checks.find(({ passed }) => !passed)!;
+  if (stepped === undefined) return "no lines";
+  const step = await mistakenStep(wrong, name, stepped);
+  if (step === undefined) return "the solution does the same in all steps that are shown";
+  const failure = await firstFailure(page, wrong.id, wrong.source);
+  await scrollTo(failure.locator(".stepped-case, .failing-run").first());
+  await failure.locator(".code-line").first().waitFor();
+  const [low, high] = [Math.min(step, stepped.opening), Math.max(step, stepped.opening)];
+  const between = stepped.steps.slice(low, high).filter(({ hits }) => hits.length > 0).length;
+  const listed = failure.getByRole("list", { name: "Steps" }).getByRole("button").nth(step);
+  const jumps = between > 1 && (await listed.count()) === 1;
+  if (jumps) await listed.click();
+  const steps = await stepTo(failure, stepped.steps[step]!.event, jumps ? 1 : 0);
+  if (jumps) console.log(`${wrong.id} ${wrong.name}: ${between} steps for a reader who never jumps`);
+  if (steps > clicksMost) return `step ${step + 1} is too far from step ${stepped.opening + 1}`;
+  const more = await reveal(failure, mistakenLines(wrong));
+  return typeof more === "string" ? more : steps + more;
+}
+
+test("of ten wrong answers, nine show the step and the line of their mistake within six clicks", async () => {
+  const drawn = createRandom(draw)
+    .shuffled(exercisesWithCode().flatMap((id) => wrongAnswersTo(id)))
+    .slice(0, 10);
+  const [browser, course] = [await launch(), copyOfTheCourse("committed")];
+  const server = await serve(course, true);
+  const found: (number | string)[] = [];
+  const measure = async (wrong: WrongAnswer): Promise<void> => {
+    const context = await newContext(browser, server);
+    const { page } = await open(context, server, wrong.id.split("/")[0]!);
+    found.push(await clicksTo(page, wrong));
+    console.log(`${wrong.id} ${wrong.name}: ${found.at(-1)}`);
+    await context.close();
+    await server.endKernels();
+  };
+  try {
+    // oxlint-disable-next-line no-await-in-loop -- one page at a time
+    for (const wrong of drawn) await measure(wrong);
+  } finally {
+    await browser.close();
+    await server.close();
+    course.remove();
+  }
+  expect(found.filter((clicks) => typeof clicks === "number" && clicks <= clicksMost).length).toBeGreaterThanOrEqual(9);
+});
+
+test.each(exercisesWithCode())("a wrong answer to %s gets its lines", async (id) => {
+  const wrong = createRandom(draw).pick(wrongAnswersTo(id));
+  const { checks } = await checked(wrong, wrong.caughtBy);
+  expect(checks.find(({ name }) => name === wrong.caughtBy)!.stepped, wrong.name).toBeDefined();
+});

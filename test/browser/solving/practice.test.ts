@@ -1,0 +1,156 @@
+/** Generated problems in the page, on a site: a round, its link, presenting it, and the review with a moved clock. */
+import type { Browser, BrowserContext, BrowserContextOptions, Locator, Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
+import { fragmentOf } from "../../../lib/problems/link";
+import { roundDrawing } from "../../../lib/problems/practise";
+import { kindOf, mark, roundOf } from "../../../lib/problems/problem";
+import { makeCourse, shown, type CourseFolder } from "../support/course";
+import { cellOf, launch, newContext, open, poll, TestServer } from "../support/harness";
+import type { CourseServer } from "../support/place";
+import { SiteServer } from "../support/site-server";
+
+const chapter = "15-raft-log";
+const id = `${chapter}/next-leader`;
+const round = roundOf(kindOf(id), 1);
+const rightOf = (index: number) => mark(round[index]!, []).right;
+const byLength = kindOf(id)
+  .choices(round[0]!.given)
+  .filter((choice) => kindOf(id).mistakes["the longer log wins"]!.holds(round[0]!.given, choice));
+const question = { id: `${chapter}/enough`, question: "Are two servers enough?", choices: ["yes", "no"] };
+
+let browser: Browser;
+let course: CourseFolder;
+let site: CourseServer;
+const contexts: BrowserContext[] = [];
+
+beforeAll(async () => {
+  const cells = [
+    { id: "title", type: "markdown" as const, source: "# Raft\n\n## Who may become leader?" },
+    {
+      id: "round",
+      source: `import { practise } from "distlab";\npractise("${id}");`,
+      outputs: [shown(roundDrawing(id, {}).toMimeBundle())],
+    },
+    {
+      id: "ask",
+      source: "1;",
+      metadata: { distlab: { prediction: { right: "no", why: "Two of five are no majority." } } },
+      outputs: [shown({ "application/vnd.distlab.predict+json": question })],
+    },
+  ];
+  course = makeCourse([{ id: chapter, distlab: { id: chapter, title: "Raft" }, cells }], {});
+  const server = new SiteServer(course, false);
+  [browser, site] = await Promise.all([launch(), server.start().then(() => server)]);
+});
+afterEach(() => Promise.all(contexts.splice(0).map((context) => context.close())));
+afterAll(async () => {
+  await browser?.close();
+  await site?.close();
+  course.remove();
+});
+
+async function visit(place: string, options: BrowserContextOptions = {}, server = site) {
+  const context = await newContext(browser, server, options);
+  contexts.push(context);
+  const opened = await open(context, server, place);
+  return { ...opened, card: opened.page.getByRole("region", { name: "Problem" }) };
+}
+
+async function answer(card: Locator, choices: readonly string[]): Promise<void> {
+  // oxlint-disable-next-line no-await-in-loop -- one click after the other
+  for (const name of choices) await card.getByRole("checkbox", { name, exact: true }).click();
+  await card.getByRole("button", { name: "Check" }).click();
+}
+
+test("a round is answered by mouse and keys, explained with its run, goes on after a reload, and ends", async () => {
+  const server = new TestServer(course, false);
+  await server.start();
+  try {
+    const { page, card, faults } = await visit(chapter, {}, server);
+    await answer(card, byLength);
+    await card.getByText("Did you compare lengths?").waitFor();
+    await card.getByRole("button", { name: `Explain ${rightOf(0)[0]}` }).click();
+    await card.getByText(`If ${rightOf(0)[0]} times out first`).waitFor();
+    await card.getByRole("button", { name: "Play the run" }).click();
+    await card.getByRole("group", { name: /^Player/ }).waitFor();
+    await poll(() => server.ask("course/practice")).toMatchObject([{ id, given: round[0]!.given, isRight: false }]);
+    await page.reload();
+    await card.getByText("Problem 2 of 4").waitFor();
+    await card.getByRole("checkbox").first().focus();
+    for (const index of [1, 2, 3]) {
+      // oxlint-disable-next-line no-await-in-loop -- one key after the other
+      for (const key of [...rightOf(index), "Enter", "Enter"]) await page.keyboard.press(key);
+    }
+    await card.getByText("You solved 3 of 4.").waitFor();
+    expect(faults).toEqual([]);
+  } finally {
+    await server.close();
+  }
+});
+
+test("on a phone a link's problem is answered by touch, and a damaged link is refused", async () => {
+  const { page, card } = await visit("", { viewport: { width: 390, height: 800 }, isMobile: true, hasTouch: true });
+  const address = `${site.origin}/index.html#${fragmentOf(round[2]!)}`;
+  await page.goto(address);
+  // oxlint-disable-next-line no-await-in-loop -- one tap after the other
+  for (const name of rightOf(2)) await card.getByRole("checkbox", { name, exact: true }).tap();
+  await card.getByRole("button", { name: "Check" }).tap();
+  await card.getByText("Right", { exact: true }).waitFor();
+  expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
+  await page.goto(address.slice(0, -9));
+  await page.getByText("This link cannot be opened: it is incomplete or damaged.").waitFor();
+});
+
+test("a presented problem counts hands, and is not saved as the teacher's answer", async () => {
+  const { page, card } = await visit(chapter);
+  await page.goto(`${site.origin}/${chapter}.html?present#cell-round`);
+  await card.getByRole("button", { name: `Add a hand to: ${rightOf(0)[0]}` }).click();
+  await card.getByRole("button", { name: "Show the result" }).click();
+  expect(await card.locator(".hands .is-right").count()).toBe(rightOf(0).length);
+  expect(await card.locator(".hands .is-right input").first().inputValue()).toBe("1");
+  await page.goto(`${site.origin}/${chapter}.html`);
+  await card.getByText("Problem 1 of 4").waitFor();
+});
+
+/** Opens the review on a day, and tells how many questions it has. */
+async function dueOn(page: Page, day: number): Promise<string | null> {
+  await page.clock.setSystemTime(new Date(2031, 0, day, 9));
+  await page.goto(`${site.origin}/index.html#review`);
+  await page.reload();
+  return page.locator(".problem-dots").getAttribute("aria-label");
+}
+
+test("a miss comes back the next day, also after an export and an import, and then waits three days", async () => {
+  const { page, card } = await visit(chapter);
+  await page.clock.setSystemTime(new Date(2031, 0, 1, 20));
+  await answer(card, byLength);
+  await cellOf(page, "ask").getByRole("button", { name: "yes", exact: true }).click();
+  await cellOf(page, "ask").getByRole("button", { name: /%/ }).last().click();
+  await cellOf(page, "ask").getByText("Two of five are no majority.").waitFor();
+  expect(await dueOn(page, 1)).toMatch(/^0 of 0 /);
+  expect(await dueOn(page, 2)).toMatch(/^0 of 2 /);
+  await page.goto(`${site.origin}/index.html#/`);
+  const [file] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("button", { name: "Save as a file" }).click(),
+  ]);
+
+  const { page: other, card: problem, faults } = await visit("");
+  await other.clock.setSystemTime(new Date(2031, 0, 2, 9));
+  await other.getByLabel("File of saved work").setInputFiles(await file.path());
+  await other.getByRole("link", { name: /Five minutes on return.*2 questions/ }).click();
+  await problem.getByRole("button", { name: "Show me how" }).click();
+  await problem.getByRole("button", { name: "Next question" }).click();
+  await other.getByRole("button", { name: "no", exact: true }).click();
+  await other.getByRole("button", { name: "Finish" }).click();
+  await other.getByText("You got 1 of 2 right.").waitFor();
+  await poll(async () => Object.keys((await site.ask("course/practice")) as object).length).toBe(3);
+  const [missed, asked] = Object.values((await site.ask("course/practice")) as object).filter(({ given }) => given);
+  expect(asked.given).not.toEqual(missed.given);
+  expect(await site.ask("course/predictions")).toMatchObject([{ answer: "yes" }]);
+  expect([await dueOn(other, 4), await dueOn(other, 5)]).toEqual([
+    "0 of 1 answered, 0 right",
+    "0 of 2 answered, 0 right",
+  ]);
+  expect(faults).toEqual([]);
+});

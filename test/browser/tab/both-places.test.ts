@@ -1,0 +1,41 @@
+/** Seeds and some answers to exercises give the same results in a browser's tab as in the terminal. */
+// @module-tag release
+import { execFileSync } from "node:child_process";
+import { expect, test } from "vitest";
+import { answersOf, inTab, inTerminal, openTab, root } from "../support/both-places";
+
+const ids = ["05-two-generals/idempotent-receiver", "07-clocks/lamport", "13-paxos/forgetful-acceptor"];
+
+test("solutions and wrong answers are judged alike in a tab and in the terminal", async () => {
+  const kernel = await openTab();
+  try {
+    for (const answer of answersOf(ids, 6, 1)) {
+      expect({ answer, ...(await inTab(kernel, answer)) }).toEqual({ answer, ...(await inTerminal(answer)) });
+    }
+  } finally {
+    await kernel.shutdown();
+  }
+});
+
+const drawing = `
+import { createRandom, latency, logNormalTail, outagesInAYear, sampler } from "distlab";
+const kinds = [latency.exponential(10), latency.normal(10, 2), latency.logNormal(10, 1), latency.pareto(10, 2)];
+const times = kinds.flatMap((kind) => Array.from({ length: 200 }, sampler(kind, createRandom(7))));
+const tails = Array.from({ length: 200 }, (_, at) => logNormalTail(at / 10 - 5));
+console.log(JSON.stringify({ times, tails, outages: outagesInAYear({ daysBetweenFailures: 5, repairHours: 7 }) }));`;
+
+test("a seed draws the same times in a tab as in Node, to the last digit", async () => {
+  const inNode = execFileSync(process.execPath, ["--input-type=module", "-e", drawing], {
+    cwd: root,
+    encoding: "utf8",
+  });
+  const kernel = await openTab();
+  try {
+    const { outputs } = await kernel.execute(drawing);
+    expect(JSON.parse(outputs.flatMap((output) => (output as { text: string }).text).join(""))).toEqual(
+      JSON.parse(inNode),
+    );
+  } finally {
+    await kernel.shutdown();
+  }
+});

@@ -1,4 +1,0 @@
-/** The page's browser tests on a site in a sandboxed frame, where a browser keeps nothing. */
-import { testPageAt } from "../../browser/page-tests";
-
-testPageAt("isolated");

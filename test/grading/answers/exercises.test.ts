@@ -1,0 +1,52 @@
+/**
+ * Every exercise keeps what its form promises. What answers score is tested by `npm run mutants`, the types of stubs and
+ * solutions with all others.
+ */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { createRequire } from "node:module";
+import type * as distlab from "distlab";
+import { describe, expect, test } from "vitest";
+import { startsWithComment, variantsOf } from "../../../app/grade/mutants/examine";
+import { readMutants } from "../../../app/grade/mutants/read";
+
+const root = join(import.meta.dirname, "../../..");
+/** The built library: answers are judged in threads, which load it too. */
+const { grading } = createRequire(__filename)(join(root, "lib/dist/index.js")) as typeof distlab;
+const ids = grading.exerciseIds(root);
+
+test("there are exercises", () => expect(ids).toContain("05-two-generals/idempotent-receiver"));
+
+describe.each(ids)("%s", (id) => {
+  const exercise = grading.loadExercise(root, id);
+
+  test("six wrong answers or more, each with its mistake and the check that catches it", () => {
+    const names = exercise.checks.map(({ name }) => name);
+    const { mutants, errors: faults } = readMutants(root, id);
+    expect(faults).toEqual([]);
+    expect(mutants.length).toBeGreaterThanOrEqual(6);
+    for (const { name, mistake, caughtBy } of mutants) {
+      expect(mistake, name).toMatch(/.\.$/);
+      expect(names, name).toContain(caughtBy);
+    }
+  });
+
+  test("who forgets to return something does not read about the inside of the checks", { tags: "long" }, () => {
+    const answer = grading.directAnswer(Object.fromEntries(exercise.exports.map((name) => [name, () => undefined])));
+    const results = grading.runChecks(exercise, answer, { drawings: "none" });
+    expect(results.map(({ message }) => message).join("\n")).not.toMatch(/TypeError|Cannot |is not iterable/);
+  });
+
+  if (exercise.kind === "write" && exercise.stages === undefined) {
+    test("a check's fixed hint asks a question, since it cannot know the mistake", () => {
+      const hints = exercise.checks.flatMap(({ hint, smallCase }) => [hint, smallCase?.hint]);
+      expect(hints.filter((hint) => hint !== undefined && !hint.includes("?"))).toEqual([]);
+    });
+  }
+
+  test("two right answers or more that are written differently, each saying how", () => {
+    const variants = variantsOf(root, id);
+    expect(variants.length).toBeGreaterThanOrEqual(2);
+    for (const path of variants) expect([path, startsWithComment(readFileSync(path, "utf8"))]).toEqual([path, true]);
+  });
+});

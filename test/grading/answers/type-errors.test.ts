@@ -1,0 +1,86 @@
+/** What TypeScript says about an answer: an answer may print, and has nothing else of Node's. */
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import type * as distlab from "distlab";
+import { describe, expect, test } from "vitest";
+
+const root = join(import.meta.dirname, "../../..");
+const { grading } = createRequire(__filename)(join(root, "lib/dist/index.js")) as typeof distlab;
+const answer = join(root, "exercises", "01-why-distribute", "not-written.ts");
+const said = async (text: string): Promise<readonly string[]> =>
+  (await grading.diagnose(root, answer, text)).map(({ line, message }) => `${line}: ${message}`);
+
+test("an answer that prints is not told that there is no console", { timeout: 60_000 }, async () => {
+  expect(await said('console.log("so far", 1);\nconsole.table([1]);\nexport {};\n')).toEqual([]);
+});
+
+test("an answer may copy with structuredClone", { timeout: 60_000 }, async () => {
+  expect(await said("export const n: number = structuredClone({ n: 1 }).n;\n")).toEqual([]);
+});
+
+test("what a learner's editor accepts is no error", { timeout: 60_000 }, async () => {
+  const text = `export const found = (given: readonly (number | undefined)[]): readonly number[] =>
+  given.filter((one) => one !== undefined).toSorted();\n`;
+  expect(await said(text)).toEqual([]);
+  expect(await said(text.replace(".toSorted()", "").replace("!== undefined", "!== 1"))).toHaveLength(1);
+});
+
+test("an answer that asks for what it is not given is told so", { timeout: 60_000 }, async () => {
+  const found = await said("export const home = process.env;\nconsole.clear();\n");
+  expect(found).toHaveLength(2);
+  expect(found[0]).toMatch(/^1: Cannot find name 'process'/);
+  expect(found[1]).toMatch(/^2: Property 'clear' does not exist/);
+});
+
+describe("a forgotten yield*", { timeout: 60_000 }, () => {
+  const inMain = (body: string): string => `import type { SequentialNode, Steps } from "distlab";
+declare const [node, ids, kept]: [SequentialNode, number[], Steps[]];
+declare function isAllowed(id?: number): Steps<boolean>;
+function* pay(_id?: number) { yield* node.sleep(1); }
+export function* main(): Steps<unknown> {
+${body}
+return 0;
+}`;
+
+  test.each([
+    ['node.call("mail", { kind: "send" });', "node.call(…) is created but never run"],
+    ["pay();", "pay(…) is created but never run"],
+    ["ids.length > 0 && pay();", "pay(…) is created"],
+    ["ids.forEach((id) => pay(id));", "pay(…) is created"],
+    ["ids.map((id) => pay(id));", "pay(…) is created"],
+    ["if (isAllowed()) return 1;", "isAllowed(…) is not run, so as a condition it is always true"],
+    ["while (ids.length > 0 && !isAllowed()) yield* pay();", "isAllowed(…) is not run"],
+    ["yield* node.sleep(isAllowed() ? 1 : 2);", "isAllowed(…) is not run"],
+    ["if (ids.some((id) => isAllowed(id))) return 1;", "isAllowed(…) is not run"],
+    ["const allowed = isAllowed(); if (allowed) return 1;", "allowed is a call that has not run"],
+  ])("is found at its line: %s", async (body, text) => {
+    expect(await said(inMain(body))).toEqual([expect.stringContaining(`6: ${text}`)]);
+  });
+
+  test("is not seen in a call that is run, kept for later or discarded on purpose", async () => {
+    const body = `const later = pay(); kept.push(pay()); kept.pop(); void pay();
+      let pending: Steps | undefined = pay(); if (pending) yield* pending;
+      if (yield* isAllowed()) yield* node.all([later, ...ids.map((id) => pay(id))]);`;
+    expect(await said(inMain(body))).toEqual([]);
+  });
+});
+
+describe("a character that looks like code", { timeout: 60_000 }, () => {
+  test.each([
+    ["“Reply”", 'the typographic quote “ (U+201C) is not allowed in code; write " instead'],
+    ['"Reply”', 'the typographic quote ” (U+201D) is not allowed in code; write " instead'],
+    ["‘Reply’", "the typographic quote ‘ (U+2018) is not allowed in code; write ' instead"],
+    ["3 – 1", "the dash – (U+2013) is not allowed in code; write - instead"],
+    ["[…[1]]", "the character … (U+2026) is not allowed in code; write ... instead"],
+    ["[1，2]", "the character ， (U+FF0C) is not allowed in code; write , instead"],
+    ["1\u2060 + 1", "the invisible character U+2060 is not allowed in code; delete it"],
+  ])("is named, without the errors that follow from it: %s", async (code, message) => {
+    expect(await said(`// “allowed”\nexport const value = ${code};\n`)).toEqual([`2: ${message}`]);
+  });
+
+  test("is not blamed inside a string", async () => {
+    expect(await said('export const value: number = "it’s “fine”";\n')).toEqual([
+      expect.stringContaining("Type 'string'"),
+    ]);
+  });
+});

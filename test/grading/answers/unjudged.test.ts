@@ -1,0 +1,50 @@
+/** The clock costs no points: a check that it ends is unjudged, and no report shows it as failed. */
+import { expect, test } from "vitest";
+import { feedbackMarkdown } from "../../../app/grade/reports/feedback";
+import { awaitsGrade, gradescopeReport, junitReport } from "../../../app/grade/reports/formats";
+import { checkAnswer } from "../../../lib/grade/check-answer";
+import type { CheckParts } from "../../../lib/grade/check-answer";
+import { explainResult } from "../../../lib/grade/feedback/explain";
+import { emptyJudgeReport, tookLonger, tookMemory } from "../../../lib/grade/processes/messages";
+import type { ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
+import type { Outline } from "../../../lib/grade/score";
+
+const checks = ["quick", "uses little memory"].map((name) => ({ name, kind: "example", points: 1 }) as const);
+const exercise: Outline = { id: "00-a/b", title: "Two checks", kind: "write", exports: [], difference: "", checks };
+
+/** The first check passes, and a limit ends the second. */
+function endedBy(limit: string): Promise<ExerciseResult> {
+  const results = [{ ...checks[0]!, maxPoints: 1, passed: true, message: "as expected" }];
+  const parts: CheckParts = {
+    compile: async () => ({ kind: "bundled", script: "" }),
+    typeFaults: async () => [],
+    judge: async () => ({ ...emptyJudgeReport(), results, unfinished: [`"uses little memory" ${limit}`] }),
+  };
+  return checkAnswer(parts, { root: "", path: "b.ts", source: "", exercise, checks: { id: "", path: "", text: "" } });
+}
+
+test("a check that runs out of time has not failed", async () => {
+  const result = await endedBy(tookLonger(40_000));
+  const submission: SubmissionResult = {
+    learner: "Ann",
+    sandbox: "none",
+    score: 1,
+    maxScore: 2,
+    exercises: [result],
+    problems: [],
+    milliseconds: 0,
+  };
+  expect(explainResult(result)).toContain("Not judged: try again");
+  const reports = [
+    explainResult(result),
+    feedbackMarkdown(submission),
+    junitReport([submission]),
+    JSON.stringify(gradescopeReport(submission)),
+  ];
+  for (const report of reports) expect(report).not.toMatch(/✗|<failure|"failed"|(?<!at least )1 of 2/);
+  expect([submission, { ...submission, byHand: { points: 1, comment: "" } }].map(awaitsGrade)).toEqual([true, false]);
+});
+
+test("a check that needs too much memory earns no points", async () => {
+  expect(explainResult(await endedBy(tookMemory(512)))).toContain("1 of 2 points");
+});

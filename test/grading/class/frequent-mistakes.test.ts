@@ -1,0 +1,32 @@
+/** The mistakes to talk about in the next lesson. */
+import { expect, test } from "vitest";
+import { grading } from "distlab";
+import { frequentMistakes } from "../../../app/grade/reports/frequent-mistakes";
+import { unchangedStubMessage } from "../../../app/grade/submissions/answers";
+import greeter from "../hostile/greeter.checks";
+
+test("a mistake that is named for a check is shown with that check, not with another one that has a shorter run", () => {
+  const run = (size: number) => ({ size, lines: [], diagram: "drawn", bundle: "" });
+  const checks = greeter.checks.slice(0, 2).map(({ name, kind, points: maxPoints }, index) => {
+    return { name, kind, points: 0, maxPoints, passed: false, message: "wrong", run: run(9 - index) };
+  });
+  const exercise = grading.exerciseResult(greeter, checks as unknown as grading.CheckResult[]);
+  const [mistake] = frequentMistakes([{ learner: "ada", exercise }], () => []);
+  const { name } = checks[0]!;
+  expect([mistake!.mistake, mistake!.check]).toEqual([`“${name}” fails`, name]);
+});
+
+test("a file that was handed in as it was handed out is no mistake to talk about", () => {
+  const exercise = grading.exerciseResult(greeter, [], { problems: [unchangedStubMessage] });
+  expect(frequentMistakes([{ learner: "ada", exercise }], () => [])).toEqual([]);
+});
+
+test("an unjudged check is no mistake, but a failure beside it is", () => {
+  const exercise = grading.exerciseResult(greeter, [], { unjudged: true });
+  expect(frequentMistakes([{ learner: "ada", exercise }], () => [])).toEqual([]);
+  const { unjudged: _unjudged, ...failed } = exercise.checks[1]!;
+  const partlyJudged = { ...exercise, score: 1, checks: exercise.checks.with(1, failed) };
+  expect(frequentMistakes([{ learner: "ada", exercise: partlyJudged }], () => ["a known mistake"])).toMatchObject([
+    { mistake: `“${failed.name}” fails`, check: failed.name },
+  ]);
+});

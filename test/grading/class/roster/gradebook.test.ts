@@ -1,0 +1,219 @@
+/** Files for gradebooks, read by the rules of the programs that import them. */
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { dsvFormat } from "d3-dsv";
+import { grading } from "distlab";
+import { archiveSource } from "../../../../app/grade/submissions/archive";
+import { readRoster } from "../../../../app/grade/roster/people";
+import { gradebookOf } from "../../../../app/grade/roster/gradebook";
+import type { Gradebook } from "../../../../app/grade/roster/gradebook";
+import { uploadNames, writeForUpload } from "../../../../app/grade/roster/upload";
+import greeter from "../../hostile/greeter.checks";
+
+function result(score: number, more: Partial<grading.SubmissionResult> = {}): grading.SubmissionResult {
+  const exercise = { ...grading.exerciseResult(greeter, []), score };
+  const { maxScore } = exercise;
+  const common = { learner: "a", score, maxScore, exercises: [exercise], problems: [], milliseconds: 1 };
+  return { ...common, sandbox: "bubblewrap", ...more };
+}
+const missing = result(0, { exercises: [{ ...grading.exerciseResult(greeter, []), missing: true }] });
+
+const canvas = (assignments: string, row = ""): string =>
+  `Student,ID,SIS User ID,SIS Login ID,Section,${assignments},Current Score\n    Points Possible,,,,,10${row},(read only)\n` +
+  `"Lovelace, Ada",7,00123,ada,A,3${row},90\n"Müller, Zoë",8,1e5,zoe,A,${row},\n"Young, Cy",9,5,cy,A,4${row},\n`;
+const scores = new Map([
+  [3, result(8)],
+  [4, result(6, { byHand: { points: 1.5, comment: "" } })],
+  [5, missing],
+]);
+
+/** Source: Canvas, lib/gradebook_importer.rb: the checks of the header and of the row with the points. */
+function importedByCanvas({ text }: Gradebook): { readonly column: string; readonly grades: readonly string[] } {
+  const [head, points, ...rows] = dsvFormat(",").parseRows(text) as [string[], string[], ...string[][]];
+  expect(head.slice(0, 5)).toEqual(["Student", "ID", "SIS User ID", "SIS Login ID", "Section"]);
+  expect(points[0]).toMatch(/Points Possible/);
+  expect(rows.map((row) => row.slice(1, 3))).toEqual([
+    ["7", "00123"],
+    ["8", "1e5"],
+    ["9", "5"],
+  ]);
+  expect(head).toHaveLength(6);
+  return { column: head[5]!, grades: [points[5]!, ...rows.map((row) => row[5]!)] };
+}
+
+test("Canvas gets its own columns back, with one assignment filled in", () => {
+  const only = gradebookOf(readRoster(Buffer.from(canvas("Homework 1 (991)"))), scores)!;
+  expect(importedByCanvas(only)).toEqual({ column: "Homework 1 (991)", grades: ["10", "8", "7.5", "4"] });
+  const two = readRoster(Buffer.from(canvas("Homework 1 (991),Homework 2 (992)", ",")));
+  const second = importedByCanvas(gradebookOf(two, scores, "homework 2")!);
+  expect(second).toEqual({ column: "Homework 2 (992)", grades: ["", "8", "7.5", ""] });
+  const fresh = gradebookOf(two, scores, "Raft")!;
+  expect(importedByCanvas(fresh)).toEqual({ column: "Raft", grades: ["10", "8", "7.5", ""] });
+  expect(fresh.remark).toContain('create the assignment "Raft"');
+});
+
+test("Moodle gets its worksheet back, with commas and its own points, also after Excel has saved it", () => {
+  const head =
+    "Identifier,Full name,Email address,Status,Grade,Maximum Grade,Grade can be changed," +
+    "Last modified (submission),Last modified (grade),Feedback comments";
+  const rows = ["Participant 1,Ada,ada@uni.edu,,,20.00,Yes,-,-,", "Participant 2,Cy,cy@uni.edu,,,20.00,Yes,-,-,"];
+  const saved = `\uFEFFsep=;\r\n${[head, ...rows].join("\r\n").replaceAll(",", ";")}\r\n`;
+  const ada = result(8, { byHand: { points: 1, comment: "Well <done>" } });
+  const { platform, text, remark } = gradebookOf(
+    readRoster(Buffer.from(saved)),
+    new Map([
+      [3, ada],
+      [4, missing],
+    ]),
+  )!;
+  const [first, filled, empty] = dsvFormat(",").parseRows(text);
+  expect([platform, first!.join(",")]).toEqual(["Moodle", head]);
+  expect(filled!.slice(0, 6)).toEqual(["Participant 1", "Ada", "ada@uni.edu", "", "18", "20.00"]);
+  expect(filled![9]).toMatch(/^Results:<br>Well &lt;done&gt;<br>.*: 8 of 10 points<br>/);
+  expect(empty!.join(",")).toBe(rows[1]);
+  expect(remark).toContain("the grades are scaled from 10 points to 20, the assignment's maximum in Moodle");
+  expect(remark).toContain('"Allow updating records that have been modified more recently in Moodle');
+});
+
+test("Canvas gets its columns back also where it exported first and last names apart", () => {
+  const text =
+    "LastName,FirstName,ID,SIS Login ID,Section,Homework 1 (77),Current Score\n    Points Possible,,,,,10.00,(read only)\n" +
+    "Lovelace,Ada,101,ada,S1,,50\nHopper,Grace,102,grace,S1,4,50\n";
+  const book = gradebookOf(readRoster(Buffer.from(text)), new Map([[3, result(8)]]))!;
+  expect([
+    book.platform,
+    ...dsvFormat(",")
+      .parseRows(book.text)
+      .map((row) => row.join(",")),
+  ]).toEqual([
+    "Canvas",
+    "LastName,FirstName,ID,SIS Login ID,Section,Homework 1 (77)",
+    "    Points Possible,,,,,10.00",
+    "Lovelace,Ada,101,ada,S1,8",
+    "Hopper,Grace,102,grace,S1,4",
+  ]);
+});
+
+test("two assignments of one name are Canvas's still", () => {
+  const two = readRoster(Buffer.from(canvas("Quiz (991),Quiz (992)", ",")));
+  expect(two.people.map(({ name }) => name)).toEqual(["Ada Lovelace", "Zoë Müller", "Cy Young"]);
+  expect(gradebookOf(two, scores, "Raft")!.platform).toBe("Canvas");
+});
+
+test("a gradebook of an earlier run is not mistaken for today's", async () => {
+  const out = mkdtempSync(join(tmpdir(), "distlab-upload-"));
+  onTestFinished(() => rmSync(out, { recursive: true, force: true }));
+  const write = (roster: string) =>
+    writeForUpload(out, { results: [result(1, { rosterLine: 3 })] } as never, {
+      paths: [],
+      roster: readRoster(Buffer.from(roster)),
+    });
+  await write(canvas("Homework 1 (991)"));
+  const [before] = [readFileSync(join(out, "gradebook.csv"), "utf8")];
+  expect(await write("name,id\nAda,1\n")).toEqual([
+    "--roster is no gradebook from Canvas or Moodle, so no gradebook.csv was written. The earlier one is now called gradebook-earlier.csv",
+  ]);
+  expect(existsSync(join(out, "gradebook.csv"))).toBe(false);
+  expect(readFileSync(join(out, "gradebook-earlier.csv"), "utf8")).toBe(before);
+  expect(await write("name,id\nAda,1\n")).toEqual([]);
+});
+
+test("feedback that Canvas cannot assign is named", async () => {
+  const out = mkdtempSync(join(tmpdir(), "distlab-upload-"));
+  onTestFinished(() => rmSync(out, { recursive: true, force: true }));
+  const names = ["lovelaceada_123_458_x.ts", "boole_124_text.html", "anon_a1b2c_459_x.ts", "LATE_anon_d3_460_x.ts"];
+  const paths = names.map((name) => join(out, name));
+  for (const path of paths) writeFileSync(path, "");
+  const learners = ["lovelaceada_123", "boole_124", "anon_a1b2c", "anon_d3"];
+  const results = learners.map((learner) => result(1, { learner }));
+  expect(await writeForUpload(out, { results } as never, { paths })).toEqual([
+    "Canvas cannot assign the feedback for boole_124, because it belongs to no uploaded file. Attach it in SpeedGrader",
+  ]);
+  const files = await (await archiveSource(readFileSync(join(out, "feedback.zip"))))("");
+  expect(files.map(({ name }) => name).toSorted()).toEqual([
+    "LATE_anon_d3_460_feedback.html",
+    "anon_a1b2c_459_feedback.html",
+    "boole_124.html",
+    "lovelaceada_123_458_feedback.html",
+  ]);
+});
+
+test("points by hand reach the gradebook without a file; a comment alone gives no grade", () => {
+  const oral = { ...missing, byHand: { points: 5, comment: "" } };
+  const ill = { ...missing, byHand: { points: 0, comment: "Ill" } };
+  const roster = readRoster(Buffer.from(canvas("Homework 1 (991)")));
+  const book = gradebookOf(
+    roster,
+    new Map([
+      [3, oral],
+      [4, ill],
+    ]),
+  )!;
+  expect(importedByCanvas(book).grades).toEqual(["10", "5", "", "4"]);
+});
+
+test("Canvas gets grades on the scale of its assignment", () => {
+  const roster = readRoster(Buffer.from(canvas("Homework 1 (991)").replace(",10,", ",20,")));
+  const book = gradebookOf(roster, scores)!;
+  expect(importedByCanvas(book).grades).toEqual(["20", "16", "15", "4"]);
+  expect(book.remark).toContain("scaled from 10 points to 20, the assignment's maximum in Canvas");
+});
+
+test("what a teacher has typed into Moodle stays, however often the worksheet is filled in", () => {
+  const head = "Identifier,Full name,Grade,Maximum Grade,Last modified (grade),Feedback comments";
+  const fill = (text: string, score: number): string =>
+    gradebookOf(readRoster(Buffer.from(text)), new Map([[2, result(score)]]))!.text;
+  const twice = fill(fill(`${head}\nParticipant 1,Ada,,10.00,-,See me\n`, 3), 8);
+  expect(twice).toMatch(/,See me<br>Results:<br>[^,]*: 8 of 10 points/);
+  expect(twice).not.toContain("3 of 10");
+});
+
+test("a roster that is no gradebook gives none", () => {
+  expect(gradebookOf(readRoster(Buffer.from("name,id\nAda,1\n")), new Map([[2, result(1)]]))).toBeUndefined();
+});
+
+test("feedback is also for who handed in something unreadable, not for who handed in nothing", async () => {
+  const out = mkdtempSync(join(tmpdir(), "distlab-upload-"));
+  onTestFinished(() => rmSync(out, { recursive: true, force: true }));
+  const unreadable = { ...missing, learner: "rar", problems: ["no answer was found"] };
+  await writeForUpload(out, { results: [result(1), unreadable, { ...missing, learner: "none" }] } as never, {
+    paths: [],
+  });
+  const files = await (await archiveSource(readFileSync(join(out, "feedback.zip"))))("");
+  expect(files.map(({ name }) => name)).toEqual(["a.html", "rar.html"]);
+});
+
+test("feedback has the names by which a platform knows it", () => {
+  const learners = [
+    "lovelaceada_123",
+    "boole_124",
+    "Emmy Noether_12345",
+    "Sofja K._12346",
+    "Lise M_9",
+    "cy_125 (2)",
+    "ada/b",
+  ];
+  const names = uploadNames(
+    learners.map((learner) => result(1, { learner })),
+    [
+      "lovelaceada_123_458_find-disagreement.ts",
+      "boole_LATE_124_459_x.ts",
+      "Emmy Noether_12345_assignsubmission_file_",
+      "Sofja K._12346_assignsubmission_file_a_b.ts",
+      "Lise M_9_assignsubmission_file",
+      "cy_125_460_x.ts",
+      "cy_LATE_125_99_x.ts",
+    ],
+  );
+  expect(learners.map(names)).toEqual([
+    "lovelaceada_123_458_feedback.html",
+    "boole_LATE_124_459_feedback.html",
+    "Emmy Noether_12345_assignsubmission_file_feedback.html",
+    "Sofja K._12346_assignsubmission_file_feedback.html",
+    "Lise M_9_assignsubmission_file_feedback.html",
+    "cy_125_460_feedback.html",
+    expect.stringMatching(/^ada_b-[0-9a-f]{8}\.html$/),
+  ]);
+});

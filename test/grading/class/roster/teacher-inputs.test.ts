@@ -1,0 +1,269 @@
+/** What a teacher knows, beside a batch: the class, the deadline, and marks given by hand. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { grading } from "distlab";
+import type { Batch } from "../../../../app/grade/batch";
+import { writeReports } from "../../../../app/grade/reports/write";
+import { addLearners, byHandFile, reloadMarks, readMarks } from "../../../../app/grade/roster/manual-marks";
+import type { Mark } from "../../../../app/grade/roster/manual-marks";
+import { parseDeadline, applyTeacherInputs } from "../../../../app/grade/roster/teacher-inputs";
+import { readRoster } from "../../../../app/grade/roster/people";
+import greeter from "../../hostile/greeter.checks";
+import { schemaFaults } from "../formats/schemas";
+
+const time = Date.UTC(2026, 2, 1, 12);
+function result(learner: string, score: number, handedIn = time): grading.SubmissionResult {
+  const exercise = { ...grading.exerciseResult(greeter, []), score };
+  const { maxScore } = exercise;
+  const common = { learner, score, maxScore, handedIn, exercises: [exercise], problems: [], milliseconds: 1 };
+  return { ...common, sandbox: "bubblewrap" };
+}
+
+const sandbox = { level: "bubblewrap", description: "tight", command: () => ({ file: "", args: [], inherited: [] }) };
+const batchOf = (...results: grading.SubmissionResult[]): Batch => ({
+  sandbox: sandbox as Batch["sandbox"],
+  results,
+  knownMistakes: new Map(),
+  remarks: [],
+  missing: 1,
+  ungraded: ["bob"],
+  answers: new Map(),
+  stubOf: () => "",
+  milliseconds: 1,
+});
+
+const roster = readRoster(Buffer.from("name,id\nAda Lovelace,1\nBob,2\nCy Young,3\n"));
+
+test("the class is complete: also those who handed in nothing, and nobody who only was not graded yet", () => {
+  const { results, remarks } = applyTeacherInputs(batchOf(result("ada lovelace", 8), result("Dan", 3)), {
+    roster,
+    marks: [],
+  });
+  const rows = results.map(({ learner, name, id, score, exercises }) => [
+    learner,
+    name,
+    id,
+    score,
+    exercises[0]!.missing,
+  ]);
+  expect(rows).toEqual([
+    ["3", "Cy Young", "3", 0, true],
+    ["Dan", undefined, undefined, 3, undefined],
+    ["ada lovelace", "Ada Lovelace", "1", 8, undefined],
+  ]);
+  expect(remarks).toEqual(["Handed in nothing: Cy Young", "Not on the roster: Dan"]);
+});
+
+test("of several attempts the latest counts, and the others are told", () => {
+  const attempts = batchOf(result("ada lovelace", 8, time - 1000), result("1", 5), result("Lovelace, Ada", 9, 1));
+  const [ada] = applyTeacherInputs(attempts, { roster, marks: [] }).results.filter(({ id }) => id === "1");
+  expect([ada!.learner, ada!.score]).toEqual(["1", 5]);
+  const told = "ada lovelace (8 of 10 points), Lovelace, Ada (9 of 10 points)";
+  expect(ada!.remarks).toEqual([`The latest of 3 attempts counts: 1. Not counted: ${told}`]);
+  const marks = [{ learner: "ada lovelace", points: 2, comment: "" }];
+  const [marked] = applyTeacherInputs(attempts, { roster, marks }).results.filter(({ id }) => id === "1");
+  expect(marked!.byHand?.points).toBe(2);
+});
+
+test("answers to different exercises are no attempts of one another", () => {
+  const weeks = (learner: string, scores: readonly (number | undefined)[]): grading.SubmissionResult => {
+    const exercises = scores.map((score, week) => {
+      const exercise = { ...grading.exerciseResult(greeter, []), id: `0${week}-week/a`, score: score ?? 0 };
+      return score === undefined ? { ...exercise, missing: true as const } : exercise;
+    });
+    const { handedIn: _, ...common } = result(learner, 0);
+    return { ...common, exercises, score: scores.reduce<number>((sum, score) => sum + (score ?? 0), 0), maxScore: 30 };
+  };
+  const batch = batchOf(weeks("ada lovelace", [8, 3, undefined]), weeks("ada lovelace (2)", [undefined, 5, undefined]));
+  const [ada] = applyTeacherInputs(batch, { roster, marks: [] }).results.filter(({ id }) => id === "1");
+  expect([ada!.score, ada!.maxScore, ada!.exercises.map(({ score }) => score)]).toEqual([13, 30, [8, 5, 0]]);
+  expect(ada!.remarks).toEqual([
+    "Combined from ada lovelace (2) and ada lovelace: the latest answer to each exercise counts. " +
+      "Not counted: ada lovelace (3 of 10 points)",
+  ]);
+});
+
+test("a learner keeps the name of the first download, so that reports and points by hand are in their place", async () => {
+  const out = mkdtempSync(join(tmpdir(), "distlab-by-hand-"));
+  onTestFinished(() => rmSync(out, { recursive: true, force: true }));
+  const [first, second] = [result("lovelaceada_1", 5, time), result("lovelaceada_1 (2)", 8, time + 1000)];
+  const grade = async (...results: grading.SubmissionResult[]): Promise<string> => {
+    await writeReports(out, applyTeacherInputs(batchOf(...results), { roster, marks: [] }), {}, new Date(0));
+    return readFileSync(join(out, "learners/lovelaceada_1/feedback.md"), "utf8");
+  };
+  expect(await grade(first)).toContain("Ada Lovelace: 5 of 10 points");
+  const rows = readFileSync(join(out, byHandFile), "utf8");
+  expect(await grade(first, second)).toContain("Ada Lovelace: 8 of 10 points");
+  expect(readFileSync(join(out, byHandFile), "utf8")).toBe(rows);
+});
+
+test("a submission that could be from two people makes neither of them absent", () => {
+  const twins = readRoster(Buffer.from("name,id\nAnna Smith,100\nAnna Smith,200\nCy Young,300\n"));
+  const { results, remarks } = applyTeacherInputs(batchOf(result("Anna Smith", 8)), { roster: twins, marks: [] });
+  expect(results.map(({ learner }) => learner)).toEqual(["300", "Anna Smith"]);
+  expect(remarks).toEqual([
+    "Handed in nothing: Cy Young",
+    "Anna Smith could be Anna Smith in line 2, Anna Smith in line 3 of the roster",
+  ]);
+});
+
+test("who was found by an id beside another name is told", () => {
+  const people = readRoster(Buffer.from("name,id\nAda Lovelace,100\nZoë Müller,200\nCy Young,300\n"));
+  const batch = batchOf(result("alovelace_100", 8), result("mueller_200", 3), result("boolegeorge_300", 5));
+  const { remarks } = applyTeacherInputs(batch, { roster: people, marks: [] });
+  expect(remarks).toEqual(["Matched only by their id (please check): boolegeorge_300 (Cy Young)"]);
+});
+
+test("points by hand that fit nobody are named, and ids that lost their zeros are found", () => {
+  const mark = (learner: string): Mark => ({ learner, points: 2, comment: "" });
+  const marks = ["123", "Zoe", "bob"].map(mark);
+  const { results, remarks } = applyTeacherInputs(batchOf(result("00123", 8), result("Zoë", 3)), { marks });
+  expect(results.map(({ byHand }) => byHand?.points)).toEqual([2, undefined]);
+  // Bob was not graded yet.
+  expect(remarks).toEqual([expect.stringMatching(/^Not used from by-hand.csv: Zoe\. /)]);
+  const twice = applyTeacherInputs(batchOf(result("ada lovelace", 8)), {
+    roster,
+    marks: ["1", "ada lovelace"].map(mark),
+  });
+  expect(twice.remarks[0]).toMatch(/^Not used from by-hand.csv: 1\. /);
+});
+
+test("a deadline is not applied where nothing says when it was handed in", () => {
+  const { handedIn: _, ...ada } = result("lovelaceada_123", 8);
+  const { results, remarks } = applyTeacherInputs(batchOf(ada, result("bob", 1)), { marks: [], deadline: time });
+  expect(results.map(({ late }) => late)).toEqual([undefined, undefined]);
+  expect(remarks.slice(1)).toEqual([expect.stringMatching(/^The deadline was not applied to lovelaceada_123: /)]);
+});
+
+test("what a teacher writes into by-hand.csv while grading runs is kept, with columns of their own", async () => {
+  const out = mkdtempSync(join(tmpdir(), "distlab-by-hand-"));
+  onTestFinished(() => rmSync(out, { recursive: true, force: true }));
+  const path = join(out, byHandFile);
+  const before = [{ learner: "Zoë", points: 1, comment: "" }];
+  writeFileSync(path, "learner,oral exam,points,comment\nZoë,good,3,Well done\n");
+  const { marks } = await reloadMarks(out, before);
+  await writeReports(out, applyTeacherInputs(batchOf(result("Zoë", 3), result("new", 1)), { marks }), {}, new Date(0));
+  expect(readFileSync(path, "utf8")).toBe(
+    "\uFEFFlearner,oral exam,points,comment\nZoë,good,3,Well done\nnew,,,\nbob,,,\n",
+  );
+  writeFileSync(path, "learner,points\nZoë,two\n");
+  const { marks: kept, remarks } = await reloadMarks(out, before);
+  expect([kept, remarks]).toEqual([before, [expect.stringContaining('"two" is not a number')]]);
+});
+
+test("by-hand.csv stays as the teacher saved it: rows are only added, and only for new learners", async () => {
+  const out = mkdtempSync(join(tmpdir(), "distlab-by-hand-"));
+  onTestFinished(() => rmSync(out, { recursive: true, force: true }));
+  const path = join(out, byHandFile);
+  const long = "x".repeat(300);
+  const own = `learner;points;comment;factor\r\nZoë;2;"- late\n- no tests";1,7\r\ncy;;=${long};\r\nbob;;;`;
+  const utf16 = Buffer.from(`\uFEFF${own}`, "utf16le");
+  for (const saved of [Buffer.from(own), Buffer.from(own, "latin1"), utf16]) {
+    writeFileSync(path, saved);
+    await addLearners(out, ["Zoë", "bob"]);
+    expect(readFileSync(path).equals(saved)).toBe(true);
+    await addLearners(out, ["Zoë", "Łucja", "00123"]);
+    expect(readFileSync(path, "utf8")).toBe(`\uFEFF${own}\r\nŁucja;;;\r\n"=""00123""";;;\r\n`);
+    expect((await readMarks(path)).map(({ learner }) => learner)).toEqual(["Zoë", "cy", "bob", "Łucja", "00123"]);
+  }
+});
+
+test("a learner whose id lost its zeros in a spreadsheet gets no second row", async () => {
+  const out = mkdtempSync(join(tmpdir(), "distlab-by-hand-"));
+  onTestFinished(() => rmSync(out, { recursive: true, force: true }));
+  const path = join(out, byHandFile);
+  const saved = "learner,points,comment\r\n123,,\r\nada,,\r\n";
+  writeFileSync(path, saved);
+  await addLearners(out, ["00123", "ada"]);
+  expect(readFileSync(path, "utf8")).toBe(saved);
+  await addLearners(out, ["00123", "0ada", "00124"]);
+  expect((await readMarks(path)).map(({ learner }) => learner)).toEqual(["123", "ada", "0ada", "00124"]);
+});
+
+test("the time zone of the deadline is named, and how long after it something came is exact", () => {
+  for (const deadline of [Date.UTC(2026, 0, 15, 17), Date.UTC(2026, 6, 15, 17)]) {
+    const { results, remarks } = applyTeacherInputs(batchOf(result("a", 1, deadline + 90 * 60_000)), {
+      marks: [],
+      deadline,
+    });
+    expect(results[0]!.late).toBe("1 h 30 min");
+    const [, day, hour, zone] = /^The deadline is (\S+) (\S+) \([A-Za-z/_]+, UTC([+-]\d\d:\d\d)\)/.exec(remarks[0]!)!;
+    expect(Date.parse(`${day}T${hour}${zone}`)).toBe(deadline);
+  }
+});
+
+test("what came after the deadline is marked, by the files' time or by Canvas", () => {
+  const late = (one: grading.SubmissionResult, deadline?: number): string | undefined =>
+    applyTeacherInputs(batchOf(one), { marks: [], ...(deadline === undefined ? {} : { deadline }) }).results[0]!.late;
+  expect([0, 1, -59_000, -7_200_000, -3 * 86_400_000].map((after) => late(result("a", 1), time + after))).toEqual([
+    undefined,
+    undefined,
+    "1 min",
+    "2 h",
+    "3 days",
+  ]);
+  expect(late({ ...result("a", 1), late: "yes" })).toBe("yes");
+  expect(parseDeadline("2026-03-01")).toBe(new Date(2026, 2, 1, 23, 59, 59).getTime());
+  expect(parseDeadline("2026-03-01 18:00Z")).toBe(Date.UTC(2026, 2, 1, 18));
+  expect([parseDeadline("1.3.2026"), parseDeadline("2026-13-01")]).toEqual([undefined, undefined]);
+});
+
+test("points and comments by hand survive a regrade, also when a spreadsheet has saved them", async () => {
+  const out = mkdtempSync(join(tmpdir(), "distlab-by-hand-"));
+  onTestFinished(() => rmSync(out, { recursive: true, force: true }));
+  const path = join(out, byHandFile);
+  const grade = async (...results: grading.SubmissionResult[]): Promise<void> => {
+    const marks = await readMarks(path);
+    await writeReports(out, applyTeacherInputs(batchOf(...results), { marks }), {}, new Date(0));
+  };
+  await grade(result("00123", 8), result("Zoë", 3));
+  writeFileSync(
+    path,
+    Buffer.from('learner;points;comment\r\n00123;-1,5;"Late; no tests"\r\nZoë;;Well done\r\n', "latin1"),
+  );
+  await grade(result("00123", 6), result("Zoë", 4), result("new", 1));
+  const report = (name: string): string => readFileSync(join(out, name), "utf8");
+  expect(report("scores.csv")).toMatch(/^00123,6,10,.*,-1.5,"Late; no tests",4.5\r\n/m);
+  expect(report("learners/00123/feedback.md")).toContain("Total with -1.5 points from your teacher: 4.5 of 10.");
+  expect(report("learners/Zoë/feedback.html")).toContain("Your teacher writes: Well done");
+  expect(schemaFaults("results", JSON.parse(report("results.json")))).toEqual([]);
+  expect((await readMarks(path)).map(({ learner, points }) => [learner, points])).toEqual([
+    ["00123", -1.5],
+    ["Zoë", 0],
+    ["new", 0],
+    ["bob", 0],
+  ]);
+  writeFileSync(path, "learner,points\nZoë,two\n");
+  await expect(readMarks(path)).rejects.toThrow(`${path}, line 2: "two" is not a number; write 2, -1 or 0.5`);
+});
+
+test("an extension moves one learner's deadline, also past a platform's mark, and a wrong name is reported", () => {
+  const batch = batchOf({ ...result("1", 8), late: "yes" }, result("2", 8), result("3", 8));
+  const extensions = [
+    { learner: "Lovelace, Ada", deadline: time },
+    { learner: "2", deadline: time - 60_000 },
+    { learner: "Zed", deadline: time },
+  ];
+  const { results, remarks } = applyTeacherInputs(batch, { roster, marks: [], deadline: time - 3_600_000, extensions });
+  expect(results.map(({ late }) => late)).toEqual([undefined, "1 min", "1 h"]);
+  expect(remarks[0]).toContain("not used for Zed");
+});
+
+test.each(["name,id\nAda,1002.0", "name;id\nAda;1002,00", "```csv\nname,id\nAda,1002\n```\n", "~~~\nAda,1002\n~~~"])(
+  "the class list %j has one learner, with the id 1002",
+  (text) => {
+    const { results } = applyTeacherInputs(batchOf(result("1002", 8)), {
+      roster: readRoster(Buffer.from(text)),
+      marks: [],
+    });
+    expect(results.map(({ name, score }) => [name, score])).toEqual([["Ada", 8]]);
+  },
+);
+
+test("a deadline must be a day of the calendar", () => {
+  for (const text of ["2026-02-31", "2026-02-29 12:00", "2026-04-31T12:00Z", "2026-13-01"])
+    expect(parseDeadline(text)).toBeUndefined();
+  expect(parseDeadline("2028-02-29 23:00 -05:00")).toBe(Date.UTC(2028, 2, 1, 4));
+});

@@ -1,0 +1,22 @@
+/** `--release` with the course's own labs. */
+// @module-tag release
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { parseReleases } from "../../../app/cli/commands/publishing";
+import type { Context } from "../../../app/cli/context";
+import { collectCourseData } from "../../../app/site/course";
+
+const root = join(import.meta.dirname, "../../..");
+
+test("a site has the released stages and no others", async () => {
+  const context = { root } as Context;
+  const paths = [join(root, "notebooks/24-build-a-store.ipynb")];
+  const { exercises } = await collectCourseData(root, false, paths, await parseReleases(["store:2"], context));
+  const { solution, stageSolutions = [] } = exercises["24-build-a-store/store"]!;
+  expect([solution, stageSolutions.flatMap((text, index) => (text === null ? [] : [index + 1]))]).toEqual([
+    null,
+    [1, 2],
+  ]);
+  await expect(parseReleases(["store:7"], context)).rejects.toThrow("1, 2, 3, 4, 5, 6");
+  await expect(parseReleases(["availability:1"], context)).rejects.toThrow("has no stages");
+});

@@ -1,0 +1,7 @@
+/** The course as a package that npm installs, and installs again. */
+// @module-tag release
+import { installed, npm, testCommands, testUpdate } from "./installed";
+
+const there = installed(npm);
+testCommands(there);
+testUpdate(npm, there);

@@ -1,0 +1,21 @@
+/** The seeds with which each protocol runs under the adversary. */
+import { isSoak, seedsFor } from "../../search/search";
+
+const count = Number(process.env["DISTLAB_SEEDS"] ?? 25);
+
+/** Seeds that have found a bug, by subject. Add each one that the soak run reports. */
+const regressionSeeds: Record<string, readonly number[]> = {
+  raft: [1114],
+  "raft, with changing members": [326],
+  "multiLeader, keep all": [475],
+  "multiLeader, last write wins": [177],
+  pbft: [190],
+  "quorumStore, sloppy": [976],
+  chainReplication: [30],
+};
+
+export function* seedsOf(subject: string): Generator<number> {
+  for (let seed = 1; seed <= count; seed++) yield seed;
+  yield* regressionSeeds[subject] ?? [];
+  if (isSoak) yield* seedsFor(3);
+}

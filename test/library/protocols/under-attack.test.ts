@@ -1,0 +1,53 @@
+/** Every protocol under the adversary, judged by its card and by what its clients saw; and every oracle catches a twin. */
+import { readdirSync } from "node:fs";
+import { basename, join } from "node:path";
+import * as distlab from "distlab";
+import { describe, expect, test } from "vitest";
+import { seedsOf } from "./many-seeds";
+import { subjects } from "./subjects";
+import { firstFailure, judge, trialOf } from "./subjects/subject";
+import { twins } from "./subjects/twins";
+
+test.each(Object.keys(subjects))("%s withstands the adversary", (name) => {
+  const failures: string[] = [];
+  let neverHeld: readonly string[] | undefined;
+  for (const seed of seedsOf(name)) {
+    if (failures.length === 5) break;
+    const { run, wrong } = judge(subjects[name]!, seed);
+    if (wrong !== undefined) failures.push(`seed ${seed}: ${wrong}`);
+    neverHeld = (neverHeld ?? run.neverHeld).filter((claim) => run.neverHeld.includes(claim));
+  }
+  expect(failures).toEqual([]);
+  // Faults that let nothing happen would pass everything.
+  expect(neverHeld).toEqual([]);
+});
+
+describe("a broken twin is caught", () => {
+  for (const [mistake, oracle, subject, cost] of twins) {
+    test(`${mistake}: by "${oracle}"`, { tags: cost ? [cost] : [] }, () => {
+      expect(firstFailure(subject, 3000, oracle)).toContain(`: ${oracle}: `);
+    });
+  }
+});
+
+test("every oracle has such a twin", () => {
+  const used = Object.values(subjects).flatMap((subject) =>
+    [1, 2, 3].flatMap((seed) => trialOf(subject, seed).oracles ?? []),
+  );
+  const names = ["the card's safety", "the card's liveness", ...used.map(({ name }) => name)];
+  expect(new Set(names)).toEqual(new Set(twins.map(([, oracle]) => oracle)));
+});
+
+test("every protocol that has a file of its name is a subject", () => {
+  const files = readdirSync(join(import.meta.dirname, "../../../lib/protocols"), { recursive: true, encoding: "utf8" });
+  const names = files.map((path) =>
+    basename(path, ".ts").replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase()),
+  );
+  const noProtocols = ["byzantine", "raftClient", "snapshots", "storedValues", "twoPhaseSpecification"];
+  const makers = names.filter(
+    (name) => typeof Reflect.get(distlab, name) === "function" && !noProtocols.includes(name),
+  );
+  expect(makers.length).toBeGreaterThan(30);
+  const covered = Object.keys(subjects).map((name) => name.split(",")[0]);
+  expect(makers.filter((name) => !covered.includes(name))).toEqual([]);
+});

@@ -1,0 +1,264 @@
+/** `always`, `sometimes` and `canAlwaysReach`, and what the verdicts say. */
+import { describe, expect, test } from "vitest";
+import { always, canAlwaysReach, sometimes } from "../../../../lib/protocol";
+import type { Property, Protocol, World } from "../../../../lib/protocol";
+import { twoPhaseCommit } from "../../../../lib/protocols";
+import { explore } from "../../../../lib/verify/explore";
+import type { FaultBounds, Model, ModelProperty } from "../../../../lib/verify/explore";
+
+type Count = { n: number };
+
+/** Counts from 0 to `to`, by one or by two. */
+function counter(to: number): Model<Count> {
+  return {
+    name: "counter",
+    initial: [{ n: 0 }],
+    next: ({ n }) => [1, 2].filter((by) => n + by <= to).map((by) => ({ action: `add ${by}`, state: { n: n + by } })),
+  };
+}
+
+function claim(kind: ModelProperty<Count>["kind"], holds: ModelProperty<Count>["holds"]): ModelProperty<Count> {
+  return { kind, name: "the claim", holds };
+}
+
+describe("always", () => {
+  test("holds in every state that can be reached, and says in how many", () => {
+    const found = explore({ model: counter(9), properties: [claim("always", ({ n }) => n < 10)] });
+    expect(found).toMatchObject({ holds: true, complete: true, distinct: 10, depth: 9 - 4 });
+    expect(found.verdicts[0]).toMatchObject({ outcome: "held", text: "holds in all 10 states" });
+    expect(found.replay).toBe("There is nothing to replay: all properties hold.");
+  });
+
+  test("is violated after the fewest steps, and the sentence is the property's", () => {
+    const found = explore({
+      model: counter(9),
+      properties: [claim("always", ({ n }) => n < 5 || `n has come to ${n}`)],
+    });
+    expect(found.holds).toBe(false);
+    expect(found.counterexample).toMatchObject({ steps: 3, sentence: "the claim: n has come to 5" });
+    expect(found.replay).toBe(
+      ["  1. add 1: n = 1", "  2. add 2: n = 3", "  3. add 2: n = 5", "     ✗ the claim: n has come to 5"].join("\n"),
+    );
+  });
+
+  test("may be wrong in the beginning already", () => {
+    const found = explore({ model: counter(3), properties: [claim("always", ({ n }) => n > 0)] });
+    expect(found.counterexample).toMatchObject({ steps: 0, lines: ["beginning: n = 0"] });
+  });
+
+  test("ends the search, unless everything is asked for", () => {
+    const properties = [claim("always", ({ n }) => n < 2)];
+    expect(explore({ model: counter(9), properties })).toMatchObject({ stoppedBy: "violation", complete: false });
+    const found = explore({ model: counter(9), properties, until: "everything" });
+    expect(found).toMatchObject({ distinct: 10, complete: true, holds: false });
+  });
+});
+
+describe("sometimes", () => {
+  test("holds where it happens once, and shows how", () => {
+    const found = explore({ model: counter(9), properties: [claim("sometimes", ({ n }) => n === 4)] });
+    expect(found.holds).toBe(true);
+    expect(found.verdicts[0]).toMatchObject({ outcome: "held", text: "happens after 2 steps" });
+    expect(found.verdicts[0]!.run?.lines).toEqual(["add 2: n = 2", "add 2: n = 4"]);
+    expect(found.counterexample).toBeUndefined();
+  });
+
+  test("is violated where it never happens, and shows what happens instead", () => {
+    const found = explore({ model: counter(9), properties: [claim("sometimes", ({ n }) => n === 10)] });
+    expect(found).toMatchObject({ holds: false, complete: true });
+    expect(found.verdicts[0]).toMatchObject({ outcome: "violated", text: "never happens: checked all 10 states" });
+    expect(found.counterexample).toBeUndefined();
+    expect(found.verdicts[0]!.instead?.linesAfter.at(-1)).toBe("add 1: n = 9");
+    expect(found.replay).toMatch(/✗ in no run does this happen: the claim\n[^]*After this, nothing can change\.$/);
+  });
+});
+
+describe("canAlwaysReach", () => {
+  test("is violated at the nearest state from which nothing leads to the goal", () => {
+    // From 8 one can only add 1.
+    const found = explore({ model: counter(9), properties: [claim("canAlwaysReach", ({ n }) => n === 8)] });
+    expect(found.verdicts[0]).toMatchObject({ outcome: "violated", text: "violated after 5 steps" });
+    expect(found.counterexample?.lines.at(-1)).toBe("add 2: n = 9");
+    expect(found.counterexample?.sentence).toBe("from here this can no longer be reached: the claim");
+  });
+
+  test("is possibility, not liveness: two that could always make room for each other pass it", () => {
+    const duel: Model<{ turn: string }> = {
+      initial: [{ turn: "left" }],
+      next: ({ turn }) => [
+        { action: "swerve", state: { turn: turn === "left" ? "right" : "left" } },
+        ...(turn === "done" ? [] : [{ action: "yield", state: { turn: "done" } }]),
+      ],
+    };
+    const found = explore({
+      model: duel,
+      properties: [{ kind: "canAlwaysReach", name: "done", holds: (s) => s.turn === "done" }],
+    });
+    expect(found.holds).toBe(true);
+    expect(found.verdicts[0]!.text).toBe("can be reached from all 3 states");
+  });
+
+  test("a state whose steps are not all known is not called blocked", () => {
+    const properties = [claim("canAlwaysReach", ({ n }) => n === 9)];
+    expect(explore({ model: counter(9), properties }).holds).toBe(true);
+    const bounded = explore({ model: counter(9), properties, limits: { depth: 2 } });
+    expect(bounded.verdicts[0]).toMatchObject({ outcome: "unknown" });
+    const within = explore({ model: counter(9), properties, within: ({ n }) => n < 3 });
+    expect(within.verdicts[0]).toMatchObject({ outcome: "unknown" });
+  });
+
+  test("several goals are told apart", () => {
+    const goals = [4, 9, 5].map((goal) => ({
+      ...claim("canAlwaysReach", ({ n }) => n === goal),
+      name: `n is ${goal}`,
+    }));
+    const found = explore({ model: counter(9), properties: goals });
+    expect(found.verdicts.map(({ outcome }) => outcome)).toEqual(["violated", "held", "violated"]);
+    expect(found.verdicts.map(({ run }) => run?.steps)).toEqual([3, undefined, 3]);
+  });
+});
+
+describe("canAlwaysReach where something may fail", () => {
+  /** Whoever has heard, lost or saved what `isDone` looks for is done; nothing else ever happens. */
+  type Listener = { heard: number; done: boolean };
+  const listener: Protocol<Listener, string, never, boolean> = {
+    name: "listener",
+    members: ["A"],
+    start(_self, saved, out) {
+      out.save(true);
+      if (saved === null) out.send("A", "note");
+      return { heard: 0, done: saved !== null };
+    },
+    onMessage: (state) => void (state.heard = Math.min(3, state.heard + 1)),
+  };
+  const reach = (holds: (state: Listener, world: World) => boolean): Property =>
+    canAlwaysReach("the goal", (world) => {
+      const state = world.state("A") as Listener | null;
+      return state !== null && holds(state, world);
+    });
+
+  test("a crash is no way out: who is done only after a crash is stuck", () => {
+    const properties = [reach(({ done }) => done)];
+    for (const faults of [{}, { crashes: 1, restarts: 1 }, { crashes: Infinity, restarts: Infinity }]) {
+      const found = explore({ protocol: listener, properties, faults });
+      expect(found.holds).toBe(false);
+      expect(found.counterexample?.steps).toBe(0);
+    }
+  });
+
+  test("nor is a message that is lost, or one that arrives twice", () => {
+    const unread = reach(({ heard }, { messages }) => heard === 0 && messages.length === 0);
+    const twice = reach(({ heard }) => heard === 2);
+    for (const most of [1, Infinity]) {
+      expect(explore({ protocol: listener, properties: [unread], faults: { drops: most } }).holds).toBe(false);
+      expect(explore({ protocol: listener, properties: [twice], faults: { duplicates: most } }).holds).toBe(false);
+    }
+  });
+
+  test("but that a node starts again is one, as long as it still may", () => {
+    const properties = [canAlwaysReach("A is up", (world) => world.state("A") !== null)];
+    const judge = (restarts: number): boolean =>
+      explore({ protocol: listener, properties, faults: { crashes: 2, restarts } }).holds;
+    expect([judge(1), judge(2)]).toEqual([false, true]);
+  });
+
+  test("the sentence says whether a further fault would help", () => {
+    const sentence = (faults: FaultBounds): string =>
+      explore({ protocol: listener, properties: [reach(({ done }) => done)], faults }).counterexample!.sentence;
+    expect(sentence({})).toBe("from here this can no longer be reached: the goal");
+    expect(sentence({ crashes: 1, restarts: 1 })).toBe(
+      "from here this can only be reached after another fault: the goal",
+    );
+  });
+});
+
+describe("a counterexample of canAlwaysReach goes on, to show why nothing leads to the goal", () => {
+  test("until nothing changes any more", () => {
+    const { counterexample } = explore({
+      model: counter(4),
+      properties: [claim("canAlwaysReach", ({ n }) => n === 1)],
+    });
+    expect(String(counterexample)).toBe(
+      [
+        "  1. add 2: n = 2",
+        "     ✗ from here this can no longer be reached: the claim",
+        "     What can still happen, for example:",
+        "  2. add 2: n = 4",
+        "     After this, nothing can change.",
+      ].join("\n"),
+    );
+    expect(counterexample!.trace.events.map(({ kind, at }) => [kind, at])).toEqual([
+      ["start", 0],
+      ["timer", 1],
+      ["violation", 1],
+      ["timer", 2],
+    ]);
+  });
+
+  test("until it comes round again, where it never ends", () => {
+    const clock: Model<Count> = {
+      initial: [{ n: 0 }],
+      next: ({ n }) => [{ action: "tick", state: { n: n === 3 ? 1 : n + 1 } }],
+    };
+    const { counterexample } = explore({ model: clock, properties: [claim("canAlwaysReach", ({ n }) => n === 0)] });
+    expect(counterexample!.lines).toEqual(["tick: n = 1"]);
+    expect(counterexample!.linesAfter).toEqual(["tick: n = 2", "tick: n = 3", "tick: n = 1"]);
+    expect(String(counterexample)).toContain("After this, the same steps can repeat for ever.");
+  });
+
+  test("with a protocol's messages and timers, and without a fault", () => {
+    const protocol = twoPhaseCommit();
+    const found = explore({
+      protocol,
+      network: "persistent",
+      faults: { crashes: 2 },
+      properties: protocol.contract!.liveness,
+    });
+    const { steps, lines, linesAfter, trace } = found.counterexample!;
+    expect(lines).toHaveLength(steps);
+    expect(linesAfter.length).toBeGreaterThan(0);
+    const after = trace.events.slice(trace.events.findIndex(({ kind }) => kind === "violation") + 1);
+    expect(after.at(-1)!.at).toBe(steps + linesAfter.length);
+    expect(after.filter(({ kind }) => kind === "crash")).toEqual([]);
+  });
+});
+
+describe("judges that go wrong", () => {
+  test("a property that throws is named, with what it threw", () => {
+    const broken = claim("always", ({ n }) => {
+      if (n === 3) throw new TypeError("no such field");
+      return true;
+    });
+    expect(() => explore({ model: counter(9), properties: [broken] })).toThrow(
+      'the property "the claim" threw TypeError: no such field',
+    );
+  });
+
+  test("a property must answer true, false or a sentence", () => {
+    const silent = claim("always", () => undefined as unknown as boolean);
+    expect(() => explore({ model: counter(9), properties: [silent] })).toThrow(
+      'the property "the claim" returned undefined; it must return true, false or a sentence',
+    );
+  });
+
+  test("a property that asks for a node that is not there hears which ones are", () => {
+    const protocol = { name: "p", members: ["A", "B"], start: () => ({}), onMessage() {} };
+    const stray = always("stray", (world) => world.state("C") === null);
+    expect(() => explore({ protocol, properties: [stray] })).toThrow(/node is C; the nodes are A, B/);
+  });
+});
+
+test("a card's properties are judged where none are given", () => {
+  const safe = always("safe", () => true);
+  const lively = canAlwaysReach("lively", () => true);
+  const contract = {
+    time: "asynchronous" as const,
+    failures: "none" as const,
+    links: { loss: false, duplication: false, reordering: true },
+    safety: [safe, sometimes("alive", () => true)],
+    liveness: [lively],
+    source: "none",
+  };
+  const protocol = { name: "p", members: ["A"], start: () => ({}), onMessage() {}, contract };
+  expect(explore({ protocol }).verdicts.map(({ property }) => property)).toEqual(["safe", "alive", "lively"]);
+});

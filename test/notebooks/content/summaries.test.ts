@@ -1,0 +1,79 @@
+/** Summaries have their four parts, declared checks have a record, and the rules for both catch their faults. */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { tableMime } from "../../../app/notebook/display";
+import { readNotebook } from "../../../app/notebook/notebook";
+import { declaresCheck, faultsOf } from "./declared-checks";
+import type { Found } from "./declared-checks";
+import { formFaults } from "./summaries";
+
+const folder = join(import.meta.dirname, "../../../notebooks");
+const notebooks = readdirSync(folder)
+  .filter((name) => name.endsWith(".ipynb"))
+  .map((name) => [name.slice(0, -6), readNotebook(JSON.parse(readFileSync(join(folder, name), "utf8")))] as const);
+/** The later chapters are labs. */
+const lessons = notebooks.filter(([id]) => Number(id.slice(0, 2)) <= 23);
+/** The summaries that need no model checker: they are about quantities, or about functions without messages. */
+const withoutChecker = ["01", "04", "06", "09", "10", "19"];
+
+for (const [id, notebook] of lessons) {
+  test(`the summary of ${id} says why it is right`, () => {
+    expect(formFaults(notebook, !withoutChecker.includes(id.slice(0, 2)))).toEqual([]);
+  });
+}
+
+test("exactly the notebooks that declare a check have a record of its widenings", () => {
+  const records = readdirSync(join(import.meta.dirname, "../widening/records")).toSorted();
+  expect(records).toEqual(notebooks.filter(([, { cells }]) => cells.some(declaresCheck)).map(([id]) => `${id}.txt`));
+});
+
+const text =
+  "## Summary\n\n**It assumes** order.\n\n```text\n1 send\n```\n\n**It guarantees** much.\n\n**Why.** Because.";
+const good = { text, source: "assumes: {}", distlab: { fold: "Check" } as object, rows: [["a guard", "✗ breaks"]] };
+
+test.each([
+  [{}, []],
+  [{ text: text.replace("**Why.**", "") }, ["in this order"]],
+  [{ text: `${text}${" word".repeat(600)}` }, ["words; at most"]],
+  [{ text: text.replace("1 send\n", "1 send\n".repeat(30)) }, ["30 lines of pseudocode"]],
+  [{ distlab: {} }, ["is not folded"]],
+  [{ source: "explore({})" }, ["no check declares"]],
+  [{ rows: [] }, ["no table"]],
+  [{ rows: [["a guard", "✓ nothing breaks"]] }, ['without "a guard"']],
+])("the form of a summary, twin %#", (change, faults) => {
+  const { text: prose, source, distlab, rows } = { ...good, ...change };
+  const outputs = [{ output_type: "display_data", data: { [tableMime]: { fold: "", cells: rows } } }];
+  const cells = [
+    { cell_type: "markdown", id: "summary", source: prose },
+    { cell_type: "code", id: "summary-check", source, metadata: { distlab }, outputs },
+  ];
+  expect(formFaults(readNotebook({ nbformat: 4, cells }), true)).toEqual(
+    faults.map((fault) => expect.stringContaining(fault)),
+  );
+});
+
+const found: Found = {
+  name: "checked",
+  bounds: "",
+  assumes: { order: "links keep their order" },
+  verdicts: [{ property: "safe", kind: "always", outcome: "held" }],
+  isComplete: true,
+  parts: [{ name: "a guard", breaks: "safe" }],
+  widened: [{ change: "unordered links", outcome: "breaks a named assumption" }],
+};
+
+test.each<[Partial<Found>, string[]]>([
+  [{}, []],
+  [{ isComplete: false }, ["own bounds"]],
+  [{ verdicts: [{ property: "safe", kind: "always", outcome: "violated" }] }, ["own bounds"]],
+  [{ verdicts: [] }, ["no invariant"]],
+  [{ assumes: { time: "timers are slow" } }, ["does not state"]],
+  [{ parts: [{ name: "a guard" }] }, ['without "a guard"']],
+  [{ widened: [{ change: "a duplicate", outcome: "unexplained" }] }, ["no assumption explains"]],
+  [{ widened: [{ change: "nothing more", outcome: "undecided", detail: "nothing breaks within 9" }] }, ["not finish"]],
+])("a widened check, twin %#", (change, faults) => {
+  expect(faultsOf({ ...found, ...change }, "- Links keep their **order**.")).toEqual(
+    faults.map((fault) => expect.stringContaining(fault)),
+  );
+});

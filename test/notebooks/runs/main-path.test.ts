@@ -1,0 +1,45 @@
+/** As in Jupyter, with the deeper sections left collapsed: the main path runs, and shows what the chapter has stored. */
+// @module-tag release
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { isNumberedChapter } from "../../../app/course/notebook-ids";
+import { KernelClient } from "../../../app/kernel/client/client";
+import { canonicalOutputs, multilineText } from "../../../app/notebook/canonical";
+import { mainPathOf } from "../../../app/notebook/deeper";
+import { courseMetadataOf, type Json } from "../../../app/notebook/json";
+import { parseNotebook, type Notebook } from "../../../app/notebook/nbformat";
+import { cellOutputText } from "../../../app/notebook/output-text";
+import { tagsOf } from "../../../app/notebook/run";
+
+const folder = join(import.meta.dirname, "../../../notebooks");
+const chapters = readdirSync(folder).filter((name) => isNumberedChapter(name) && name.endsWith(".ipynb"));
+
+/** Runs the code that Jupyter sees. @param only the cells to run, from those of the main path */
+async function expectStoredOutputs(name: string, only: (cells: Notebook["cells"]) => Notebook["cells"]): Promise<void> {
+  const text = readFileSync(join(folder, name), "utf8");
+  const sources = new Map((JSON.parse(text) as Notebook).cells.map((cell) => [cell["id"], multilineText(cell.source)]));
+  const kernel = await KernelClient.start();
+  try {
+    for (const cell of only(mainPathOf(parseNotebook(text).cells).filter((one) => one.cell_type === "code"))) {
+      // oxlint-disable-next-line no-await-in-loop -- one cell after the other
+      const { status, outputs } = await kernel.execute(sources.get(cell["id"])!);
+      const shown = cellOutputText(canonicalOutputs(outputs as unknown as Json, null));
+      const id = multilineText(cell["id"]);
+      expect(status, `${id}: ${shown}`).toBe(tagsOf(cell).includes("raises-exception") ? "error" : "ok");
+      // A check shows the answer of whoever runs this.
+      if (tagsOf(cell).length === 0 && !isExercise(cell)) expect(shown, id).toBe(cellOutputText(cell["outputs"]));
+    }
+  } finally {
+    await kernel.shutdown();
+  }
+}
+
+const isExercise = (cell: Notebook["cells"][number]): boolean => "exercise" in courseMetadataOf(cell);
+
+test.concurrent.each(chapters)("%s: the main path", (name) =>
+  expectStoredOutputs(name, (cells) => cells.filter((cell) => !isExercise(cell))),
+);
+
+test("11-quorums.ipynb: the last exercise of the path is the first cell of a kernel", () =>
+  expectStoredOutputs("11-quorums.ipynb", (cells) => [cells.findLast(isExercise)!]));

@@ -1,0 +1,73 @@
+/** `distlab sheets`: a different sheet for each learner, and a key that fits. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { beforeEach, expect, test } from "vitest";
+import { runCommandLine } from "../../../app/cli/program";
+import { Writer } from "../../../app/cli/terminal";
+import { problemIn } from "../../../lib/problems/link";
+import { kindOf } from "../../../lib/problems/problem";
+import { oracle } from "../../library/problems/oracles/next-leader";
+import { TextSink } from "./fakes";
+
+let cwd: string;
+beforeEach(() => {
+  cwd = mkdtempSync(join(tmpdir(), "distlab-sheets-"));
+  return () => rmSync(cwd, { recursive: true, maxRetries: 3 });
+});
+
+async function sheets(names: string[], ...args: string[]) {
+  writeFileSync(join(cwd, "class.csv"), ["name", ...names].join("\n"));
+  const sink = new TextSink(false, 200);
+  const [root, out] = [join(import.meta.dirname, "../../.."), new Writer(sink, {})];
+  const context = { root, learner: cwd, cwd, environment: {}, out, error: out };
+  const code = await runCommandLine(["sheets", "--roster", "class.csv", ...args], context as never);
+  return { code, said: sink.text };
+}
+
+const sectionsOf = (path: string) => readFileSync(join(cwd, path), "utf8").split("<section").slice(1);
+const keyOf = (section: string) => [...section.matchAll(/data-problem="(.+?)">(?:<a .+?>)?(.+?)</g)];
+const problemsOf = (section: string) =>
+  keyOf(section)
+    .map(([, fragment]) => fragment)
+    .join();
+
+test(
+  "each learner gets other problems, whose figures are on the sheet and answers in the key",
+  { tags: "long" },
+  async () => {
+    const { code, said } = await sheets(["Ada", "<b>Bo</b>", "Ada"], "next-leader", "--out", "a");
+    expect([code, said]).toEqual([0, expect.stringContaining("3 sheets of 4 problems")]);
+    const [pages, keys] = [sectionsOf("a/sheets.html"), sectionsOf("a/key.html")];
+    expect(new Set(keys.map(problemsOf)).size).toBe(3);
+    expect(pages[1]! + keys[1]!).not.toContain("<b>Bo");
+    for (const [index, key] of keys.entries()) {
+      expect(keyOf(key)).toHaveLength(4);
+      for (const [position, [, fragment, answer]] of keyOf(key).entries()) {
+        const { kind, given } = problemIn(fragment!);
+        const { wide, narrow = wide } = kindOf(kind).ask(given).figure.toAnimation([])[0]!;
+        expect(pages[index]!.split("<article>")[position + 1]).toContain(narrow);
+        expect(answer).toBe(oracle(given as never).join(" · "));
+      }
+    }
+  },
+);
+
+test("a sheet follows its learner and the seed, and an earlier key is never replaced", async () => {
+  await sheets(["Ada"], "next-leader", "--out", "a");
+  await sheets(["Bo", "Ada"], "next-leader", "--out", "b");
+  await sheets(["Ada"], "next-leader", "--out", "c", "--seed-from", "exam");
+  const first = problemsOf(sectionsOf("a/key.html")[0]!);
+  expect(problemsOf(sectionsOf("b/key.html")[1]!)).toBe(first);
+  expect(problemsOf(sectionsOf("c/key.html")[0]!)).not.toBe(first);
+  expect((await sheets(["Ada"], "next-leader", "--out", "a")).code).toBe(0);
+  expect((await sheets(["Ada"], "next-leader", "--out", "a", "--seed-from", "exam")).said).toContain(
+    "Nothing was written",
+  );
+  expect(problemsOf(sectionsOf("a/key.html")[0]!)).toBe(first);
+});
+
+test("an unknown kind and too many problems are refused", async () => {
+  expect((await sheets(["Ada"], "01", "--out", "a")).said).toContain("15-raft-log/next-leader");
+  expect((await sheets(Array(2000).fill("Ada"), "7", "--out", "a")).said).toContain("more than 5000 problems");
+});

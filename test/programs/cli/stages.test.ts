@@ -1,0 +1,126 @@
+/** An exercise with stages in the terminal: quick and thorough checks, hints, going on from a solution, and grading. */
+import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { examine } from "../../../app/grade/mutants/examine";
+import { gradescopeFiles } from "../../../app/grade/portable/gradescope";
+import { addTally, forgetful, id, solution, wasteful } from "../../grading/answers/tally";
+import { schemaFaults } from "../../grading/class/formats/schemas";
+import { commandLine } from "./fakes";
+
+// The built library: answers are judged in threads, which load it too.
+vi.mock("distlab", () => createRequire(import.meta.url)("../../../lib/dist/index.js") as object);
+
+const repository = fileURLToPath(new URL("../../..", import.meta.url));
+
+function learner() {
+  const { root, type, start } = commandLine({ chapters: {} });
+  for (const name of ["lib", "app"]) rmSync(join(root, name), { recursive: true, force: true });
+  for (const name of ["lib", "app", "node_modules"]) symlinkSync(join(repository, name), join(root, name), "junction");
+  addTally(root);
+  const write = (text: string, path = `exercises/${id}.ts`) => {
+    mkdirSync(dirname(join(root, path)), { recursive: true });
+    writeFileSync(join(root, path), text);
+  };
+  const read = (path: string) => readFileSync(join(root, path), "utf8");
+  const check = (...flags: string[]) => type("check", id, "--no-types", ...flags);
+  return { root, type, start, write, read, check, best: () => JSON.parse(read(".distlab/exercises.json"))[id].best };
+}
+
+test("only the thorough check awards points, and its failing run comes back in the quick one", async () => {
+  const { type, write, check, best } = learner();
+  write(forgetful);
+  expect((await check()).out).toContain("Quick check: 2 of 3 stages passed");
+  expect(best()).toBe(0);
+  const { out } = await check("--thorough");
+  expect(out).toContain("Stage 3: Cost · not checked yet");
+  expect(out).toMatch(/Your code printed in this run:\n.*Add · ann → A\n +> the sum becomes 1/);
+  expect(out).toContain(`distlab check ${id} --stage 2 --replay 50`);
+  expect(best()).toBe(2);
+  const again = JSON.parse((await check("--json")).out);
+  expect(schemaFaults("check", again)).toEqual([]);
+  expect(again.exercises[0].checks[1]).toMatchObject({ passed: false, seed: 50 });
+  expect((await type("hint", id)).out).toBe("Stage 2: Crash\nHint 1 of 2: Save.\n");
+  expect([(await check("--replay", "2:50")).exitCode, (await check("--stage", "2", "--replay", "49")).out]).toEqual([
+    1,
+    expect.stringContaining("The run of seed 49:"),
+  ]);
+  expect(await check("--replay", "4:1")).toMatchObject({ exitCode: 2, error: expect.stringContaining("has 3 checks") });
+});
+
+test("--watch goes through the stages again at each save, and with --thorough awards the points", async () => {
+  const { start, write, best } = learner();
+  write(forgetful);
+  const { out, ended, interrupt } = start("check", id, "--watch", "--thorough", "--no-types");
+  onTestFinished(interrupt);
+  await vi.waitFor(() => expect(out.text).toContain("2 of 10 points"), { timeout: 20_000 });
+  write(solution);
+  await vi.waitFor(() => expect(out.text).toContain("10 of 10 points"), { timeout: 20_000 });
+  interrupt();
+  expect([(await ended).exitCode, best()]).toEqual([0, 10]);
+});
+
+test("a learner goes on from the solution of a stage, keeps their own text, and the report says so", async () => {
+  const { root, type, write, read, check } = learner();
+  write("export const server = 'mine';");
+  await check();
+  const kept = /your text is in (\S+)/.exec((await type("solution", id, "--continue")).out)![1]!;
+  expect(read(kept)).toBe("export const server = 'mine';");
+  expect((await check("--stage", "1")).out).toContain("goes on from the course's solution of stage 1.");
+  write(read(`exercises/${id}.ts`), `class/ann/${id}.ts`);
+  write(solution, `class/bob/${id}.ts`);
+  const flags = ["--out", join(root, "out"), "--allow-weak-sandbox", "--jobs", "1", "--resume", "--json"];
+  const graded = async (...more: string[]) =>
+    JSON.parse((await type("grade", join(root, "class"), ...flags, ...more)).out);
+  const early = await graded("--stage", "2");
+  expect(schemaFaults("results", early)).toEqual([]);
+  expect(early.submissions).toMatchObject([
+    { score: 2, maxScore: 5 },
+    { score: 5, maxScore: 5 },
+  ]);
+  const [ann] = readdirSync(join(root, "out/learners"));
+  expect(read(`out/learners/${ann}/feedback.md`)).toContain("goes on from the course's solution of stage 1");
+  expect((await graded()).submissions).toMatchObject([{ score: 2, maxScore: 10 }, { score: 10 }]);
+});
+
+test("a figure stands beside its par and the earlier attempts", async () => {
+  const { write, check } = learner();
+  write(wasteful);
+  await check();
+  expect((await check()).out).toContain("messages per addition: 3 (par 2)\n");
+  write(solution);
+  expect((await check()).out).toContain("messages per addition: 2 (par 2, reached); before: 3\n");
+});
+
+test("the mutants runner judges the solution of each stage by the stages up to it", async () => {
+  const { root, write, read } = learner();
+  write(read(`test/exercises/${id}.ts`), `solutions/${id}.stage-2.ts`);
+  const { solutionResults, stubResult } = await examine(root, id);
+  expect([stubResult, ...solutionResults].map(({ problem: fault }) => fault?.slice(0, 13))).toEqual([
+    undefined,
+    undefined,
+    undefined,
+    "scores 0 of 5",
+  ]);
+});
+
+test("Gradescope grades up to the stage that its archive was made for", () => {
+  const files = gradescopeFiles(repository, [id], { name: "node/bin/node", bytes: "" }, 2);
+  expect(files.find(({ name }) => name === "run_autograder")!.bytes).toContain("--stage 2\n");
+});
+
+test("--file checks any file, and leaves the learner's answer and points alone", async () => {
+  const { root, type, write, read, check } = learner();
+  write(forgetful);
+  write(solution.replace("message.amount", "message.none.amount"), "tries/broken.ts");
+  write(solution, "tries/right.ts");
+  expect((await check("--file", "tries/broken.ts")).out).toContain("(broken.ts:10)");
+  expect((await check("--file", "tries/right.ts", "--thorough")).out).toContain("10 of 10 points");
+  expect(read(`exercises/${id}.ts`)).toBe(forgetful);
+  expect(() => readFileSync(join(root, ".distlab/exercises.json"))).toThrow("ENOENT");
+  expect((await check("--file", "tries")).error).toContain("there is no such file");
+  expect((await type("check", "--file", "tries/right.ts")).error).toContain("--file needs an exercise");
+  expect((await type("check", "tries/right.ts")).error).toContain("--file tries/right.ts");
+});

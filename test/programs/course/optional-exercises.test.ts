@@ -1,0 +1,57 @@
+/** An optional exercise counts only where it is named. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { resolveExerciseIds } from "../../../app/cli/commands/exercise-ids";
+import type { Context } from "../../../app/cli/context";
+import { chapterCompletionOf } from "../../../app/course/completion";
+import { isOptional } from "../../../app/course/optional-exercises";
+import { readSubmissions } from "../../../app/grade/submissions/read";
+import { exerciseIds } from "../../../lib/grade/loader";
+import { handedIn, id, right, root } from "../../grading/class/submissions/class";
+
+const optional = "05-two-generals/double-top-up";
+const ids = exerciseIds(root);
+const resolve = (args: readonly string[], course = root) => resolveExerciseIds({ root: course } as Context, args, true);
+
+test("the optional exercises are the programs to repair", () => {
+  const isRepair = (one: string) =>
+    readFileSync(join(root, `test/exercises/${one}.checks.ts`), "utf8").includes("repairExercise");
+  expect(ids.filter(isOptional).filter(isRepair)).toHaveLength(8);
+});
+
+test("a command takes one by its id or name, but not by its chapter or by default", async () => {
+  expect(await resolve([])).toEqual(expect.not.arrayContaining([optional]));
+  expect(await resolve(["05"])).toHaveLength(4);
+  expect(await resolve(["05", optional])).toHaveLength(5);
+  expect(await resolve(["double-top-up"])).toEqual([optional]);
+});
+
+test("a teacher's exercise of the same name is unaffected", async () => {
+  const own = "30-mine/double-top-up";
+  const course = handedIn({ [`test/exercises/${own}.checks.ts`]: "", [`test/exercises/${optional}.checks.ts`]: "" });
+  for (const args of [[], ["30"], ["double-top-up"]]) expect(await resolve(args, course)).toEqual([own]);
+  const folder = handedIn({ "ann/double-top-up.ts": right, "bob/double-top-up.ts": right });
+  expect((await readSubmissions([folder], { root, ids: [...ids, own] })).exercises).toEqual([own]);
+});
+
+test("answers to one are graded if it is named, and are otherwise left out without a remark", async () => {
+  const files = ["ann", "bob"].flatMap((name) => [
+    [`${name}/find-disagreement.ts`, right],
+    [`${name}/double-top-up.ts`, "export const server = () => 1;"],
+  ]);
+  const folder = handedIn(Object.fromEntries(files));
+  const unnamed = await readSubmissions([folder], { root, ids });
+  expect(unnamed.exercises).toEqual([id]);
+  expect(JSON.stringify(unnamed)).not.toContain("double-top-up");
+  const named = await readSubmissions([folder], { root, ids, exercises: [id, optional] });
+  expect(named.submissions.map(({ answers }) => answers.length)).toEqual([2, 2]);
+});
+
+test("a chapter is done without it", () => {
+  const exercises = [
+    { id, points: 11, best: 11 },
+    { id: optional, points: 10, best: 0 },
+  ];
+  expect(chapterCompletionOf({ exercises, predictions: [] })).toMatchObject({ exercises: 1, done: true });
+});

@@ -1,0 +1,122 @@
+/** The workbench's logic: specifications, versions, the chart of attempts, definitions and values. */
+import { readdirSync, readFileSync } from "node:fs";
+import { parser } from "@lezer/javascript";
+import { expect, test } from "vitest";
+import { exerciseOf } from "../../../app/notebook/exercise";
+import { readNotebook } from "../../../app/notebook/notebook";
+import { attemptsChart } from "../../../app/page/model/attempts-chart";
+import { hasJustPassed, milestoneOf } from "../../../app/page/model/checked-versions";
+import { definitionOf, nameAt, describeValueInStep } from "../../../app/page/model/code-names";
+import { specificationCells, stageSpecification } from "../../../app/page/model/specification";
+import { grading } from "../../grading/answers/both-ways";
+
+test("a stage's specification is its section, its row of a table, or else the task", () => {
+  const source =
+    "## Stage 1: a\n\nOne.\n```sh\n# note\n```\n### Rules\nMore.\n## Stage 20\n| stage | faults |\n|---|---|\n| 2 | loss |";
+  expect([1, 2, 3].map((stage) => stageSpecification([{ source }], stage, "Task."))).toEqual([
+    "One.\n```sh\n# note\n```\n### Rules\nMore.",
+    "**Faults:** loss\n\nTask.",
+    "Task.",
+  ]);
+});
+
+test("every stage of the course's labs has a specification in its chapter", { tags: "long" }, () => {
+  const labs = readdirSync("notebooks").filter((name) => Number.parseInt(name, 10) >= 24);
+  const stages = labs.flatMap((name) => {
+    const { cells } = readNotebook(JSON.parse(readFileSync(`notebooks/${name}`, "utf8")));
+    return cells.flatMap((cell) => {
+      const id = exerciseOf(cell);
+      const all = id === null ? [] : (grading.loadExercise(process.cwd(), id).stages ?? []);
+      return all.map((_, at) => ({
+        id,
+        stage: at + 1,
+        text: stageSpecification(specificationCells(cells, cell.id), at + 1, ""),
+      }));
+    });
+  });
+  expect(stages.length).toBeGreaterThan(6);
+  expect(stages.filter(({ text }) => text === "")).toEqual([]);
+});
+
+// A letter is a version, and a digit the number of stages that it passed.
+test.each([
+  ["a0", undefined, false],
+  ["a0 b1", "b", true],
+  ["a0 b1 b1", "b", true],
+  ["a0 b1 c1", "b", false],
+  ["a3 b3 c2", "b", false],
+  ["a3 b2 c3", "a", false],
+  ["a2 b3 b2", "a", false],
+])("after the checks %s, the version to compare with is %s, and the stage is new: %s", (checks, version, isNew) => {
+  const checked = checks.split(" ").map((one) => ({ fingerprint: one[0]!, stagesPassed: Number(one[1]) }));
+  expect([milestoneOf(checked)?.fingerprint, hasJustPassed(checked)]).toEqual([version, isNew]);
+});
+
+test("each attempt is a point of cost against time, also far above par", () => {
+  const attempt = (cost: number, time: number) => ({
+    at: "",
+    measures: [
+      { name: "messages", unit: "", par: 20, value: cost },
+      { name: "longest", unit: "ms", par: 2000, value: 2 * time },
+      { name: "median", unit: "ms", par: 400, value: time },
+    ],
+  });
+  const attempts = [attempt(600, 100), attempt(12, 900)];
+  const check = { name: "", kind: "seeds", points: 0, maxPoints: 1, passed: false, message: "" } as const;
+  expect(attemptsChart({ attempts, checks: [{ ...check, ...attempts[1]! }] })).toMatchObject({
+    data: {
+      values: [
+        { x: 100, y: 600, attempt: "1" },
+        { x: 900, y: 12, attempt: "now" },
+      ],
+    },
+    encoding: { x: { title: "median (ms)" }, y: { scale: { type: "log" } } },
+  });
+});
+
+const code = `type Entry = { term: number };
+const index = 0;
+class Server {
+  constructor(private s: State) {}
+  save() { return index; }
+  append(m: Message, entry: Entry) {
+    const { log } = this.s;
+    for (const index of m.entries) send({ index }, entry.term, m.entries.length);
+    this.save(log, this.s.commit, other.commit);
+  }
+}
+const server = () => ({ onTimer(memory) { memory.log.pop(); } });`;
+const tree = parser.configure({ dialect: "ts" }).parse(code);
+const nameBefore = (text: string) => nameAt(tree, code.indexOf(text))!;
+
+test.each([
+  ["index; }", 2],
+  ["index }, entry", 8],
+  ["Entry) {", 1],
+  ["save(log", 5],
+  ["log, this", 7],
+  ["term, m", 1],
+  ["s.commit", 4],
+  ["m.entries)", 6],
+  ["send(", undefined],
+])("the name at %j is defined in line %s", (text, line) => {
+  const found = definitionOf(tree, code, nameBefore(text));
+  expect(found && code.slice(0, found.from).split("\n").length).toBe(line);
+});
+
+test.each([
+  ["index }, entry", ["index = 7"]],
+  ["index; }", []],
+  ["length)", ["m.entries.length = 2"]],
+  ["commit, other", ["state.commit = 1 before this step", "state.commit becomes 2"]],
+  ["commit);", []],
+  ["log.pop", ["state.log = [] before this step"]],
+])("the name at %j shows %j", (text, expected) => {
+  const step = {
+    locals: ["append: index = 7", "append: m = { entries: [{ term: 1 }, null] }"],
+    stateNames: ["onTimer: memory"],
+    state: ["commit = 1", "log = []"],
+    changes: [{ field: "commit", before: "1", after: "2" }],
+  };
+  expect(describeValueInStep(tree, code, nameBefore(text), step)).toEqual(expected);
+});

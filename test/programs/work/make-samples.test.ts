@@ -1,0 +1,139 @@
+/**
+ * Makes the samples of what this code stores: a learner's folder, a saved file, entries of localStorage, and links.
+ * `npm run release` runs it in the release's own files, and names the folder in DISTLAB_SAMPLES. It also runs as a test,
+ * so that it still works on the day of a release.
+ */
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { afterAll, expect, test, vi } from "vitest";
+import { readNotebook } from "../../../app/notebook/notebook";
+import { checksumOf, encodeLink } from "../../../app/page/model/link";
+import { updateCell } from "../../../app/page/model/operations";
+import { buildLinkPayload, selfContainedCells } from "../../../app/page/model/shared-cells";
+import { ChapterCopies } from "../../../app/work/disk/chapter-copies";
+import { DiskStore } from "../../../app/work/disk/disk-store";
+import type { Store } from "../../../app/work/store";
+import { answerRequest } from "../../../lib/what-if";
+import { playerOf } from "../../support/evaluate";
+import { keepFiles } from "../site/reader/databases";
+import { course, id, workIn } from "./stores";
+
+const kept = process.env["DISTLAB_SAMPLES"];
+const out = kept ?? mkdtempSync(join(tmpdir(), "distlab-samples-"));
+afterAll(() => void (kept ?? rmSync(out, { recursive: true })));
+
+function write(name: string, text: string): void {
+  mkdirSync(dirname(join(out, name)), { recursive: true });
+  writeFileSync(join(out, name), text);
+}
+
+const chapter = "05-two-generals";
+const path = `notebooks/${chapter}.ipynb`;
+const code = { cell_type: "code", metadata: {}, execution_count: null, outputs: [] };
+const notebookWith = (source: string, metadata: object = { distlab: { id: chapter, title: "Two generals" } }) => ({
+  nbformat: 4,
+  nbformat_minor: 5,
+  metadata,
+  cells: [
+    { id: "title", cell_type: "markdown", metadata: {}, source: "# Two generals" },
+    { ...code, id: "first-run", source },
+    { ...code, id: "second", source: "2 + 2" },
+  ],
+});
+
+/** Answers an exercise twice, opens its hint and its solution, reads a chapter and predicts. */
+async function work(store: Store): Promise<void> {
+  const exercise = course({ maxScore: 10 });
+  const check = (which: string) => exercise.check(which, "!".repeat(10));
+  const { answers, attempts, records } = workIn(store, { ...exercise, check });
+  const save = async (text: string) => answers.save(id, text, (await answers.read(id)).version);
+  await save("export const first = 1;\n");
+  await answers.reset(id);
+  await save("export const second = 2;\n");
+  await attempts.hint(id);
+  await attempts.solution(id, true);
+  await attempts.check(id, undefined);
+  await records.changeProgress(chapter, { cell: "second", ran: ["first-run", "second"] });
+  await records.predict(`${chapter}/x`, { answer: "never", confidence: 0.8 });
+  await store.write("notebooks/my-notes.ipynb", JSON.stringify(notebookWith("1", {})));
+}
+
+test("a learner's folder", async () => {
+  const folders = { course: join(out, "course"), learner: join(out, "learner") };
+  write(`course/${path}`, JSON.stringify(notebookWith("1 + 1")));
+  await work(new DiskStore(folders));
+  const copy = await new ChapterCopies(folders).ensureCopy(`${chapter}.ipynb`);
+  writeFileSync(copy!, JSON.stringify(notebookWith("1 + 1 // mine")));
+  expect(readdirSync(join(folders.learner, ".distlab"))).toContain("exercises.json");
+});
+
+test("a site's saved file, and its reading position and route in localStorage", { tags: "long" }, async () => {
+  // By names that the type check does not follow: Node's types and a browser's do not go together.
+  const load = (file: string) => import(join(import.meta.dirname, file));
+  const { publish, newReader } = await load("../site/reader/browser");
+  publish(
+    { "course.json": { map: { chapters: [{ id: chapter, path }] }, chapters: [] }, [path]: notebookWith("1 + 1") },
+    "v1",
+  );
+  keepFiles();
+  const entries: Record<string, string> = {};
+  const setItem = (key: string, value: string) => void (entries[key] = value);
+  vi.stubGlobal("localStorage", { getItem: (key: string) => entries[key] ?? null, setItem });
+  vi.stubGlobal("addEventListener", () => undefined);
+  const reader = await newReader();
+  await work(reader.store);
+  await reader.saveNotebook(path, notebookWith("1 + 1 // mine"), undefined);
+  (await load("../../../app/page/state/course/evening")).goToStep(1, 0);
+  (await load("../../../app/page/state/navigation/reading-position")).saveReadingPosition(chapter, {
+    cell: "second",
+    below: -45,
+  });
+  const text: string = await (await reader.createWorkFile()).text();
+  vi.unstubAllGlobals();
+  write("distlab-work.json", text);
+  write("places.json", `${JSON.stringify(entries, null, 1)}\n`);
+  expect(text).toContain("// mine");
+});
+
+/** Links to a cell with a run: changed, edited, and both. None if the cell needs a kernel or its run has no times. */
+async function linksTo(name: string): Promise<object[]> {
+  const notebook = readNotebook(
+    JSON.parse(readFileSync(join(import.meta.dirname, `../../../notebooks/${name}`), "utf8")),
+  );
+  const isPlayer = (output: object) => JSON.stringify(output).includes("data-distlab-player");
+  const cell = notebook.cells.find(({ source, outputs }) => /\bplayer\(/.test(source) && outputs.some(isPlayer));
+  const sources = cell === undefined ? [] : selfContainedCells(notebook, cell.id).map(({ source }) => source);
+  if (cell === undefined || sources.some((source) => /\bawait\b/.test(source))) return [];
+  const player = playerOf(sources);
+  const possible = answerRequest({ player, event: 5 });
+  if (possible.kind !== "possible") return [];
+  const changed = answerRequest({ player, event: 5, change: { kind: "crash", node: possible.nodes[0]!.name } });
+  if (changed.kind !== "changed") return [];
+  const run = { output: cell.outputs.findLastIndex(isPlayer), changes: changed.changes, checksum: checksumOf(changed) };
+  const edited = `// My own line.\n${cell.source}`;
+  const linkTo = async (what: string, source: string, rest: object) => ({
+    name: `${name.replace(".ipynb", "")}: ${what}`,
+    chapter: name.replace(".ipynb", ""),
+    link: await encodeLink({
+      ...buildLinkPayload(notebook, updateCell(notebook, cell.id, { source }), cell.id),
+      ...rest,
+    }),
+    source,
+  });
+  return Promise.all([
+    linkTo("a changed run", cell.source, { run }),
+    linkTo("an edited cell", edited, {}),
+    linkTo("a changed run of an edited cell", edited, { run }),
+  ]);
+}
+
+test("links to the first runs of the first chapters", { tags: "long", timeout: 120_000 }, async () => {
+  const links: object[] = [];
+  for (const name of readdirSync(join(import.meta.dirname, "../../../notebooks")).filter((file) =>
+    /^\d.*\.ipynb$/.test(file),
+  ))
+    if (links.length < (kept === undefined ? 3 : 18)) links.push(...(await linksTo(name)));
+  write("links.json", `[\n${links.map((link) => JSON.stringify(link)).join(",\n")}\n]\n`);
+  expect(links).not.toEqual([]);
+});

@@ -1,0 +1,200 @@
+/** Who may import whom. */
+import { posix } from "node:path";
+import { importsOf, problemAt } from "./source";
+import type { Problem, TextFile } from "./source";
+
+/** What every layer stands on: what a protocol is, plain data, one step of a node, options, words and numbers. */
+const bottom = ["protocol", "model", "step", "options", "text", "math"];
+
+/** Each layer of lib/ and the layers below it that it may import; its own files always. */
+const layers: Readonly<Record<string, readonly string[]>> = {
+  bundler: ["step"],
+  text: [],
+  math: [],
+  protocol: ["model"],
+  model: ["protocol", "options"],
+  options: ["protocol", "model"],
+  step: ["protocol", "model"],
+  structures: ["model", "options", "math"],
+  protocols: [...bottom, "structures"],
+  sequential: bottom,
+  experiments: [...bottom, "sequential", "trace", "sim", "verify", "seeds", "draw"],
+  trace: bottom,
+  lines: [...bottom, "sequential", "trace"],
+  sim: [...bottom, "trace"],
+  adversary: [...bottom, "sim"],
+  // It stands beside the layers: those with renamed names import it, and it names what they stand for today.
+  aliases: [...bottom, "sim", "seeds", "labs", "grade"],
+  verify: [...bottom, "sequential", "trace", "aliases"],
+  seeds: [...bottom, "sequential", "trace", "sim", "verify"],
+  draw: [...bottom, "bundler", "trace"],
+  "what-if": [...bottom, "sequential", "trace", "sim", "verify", "seeds", "draw", "lines", "experiments"],
+  labs: [...bottom, "sequential", "trace", "sim", "adversary", "verify", "seeds"],
+  problems: [...bottom, "structures", "protocols", "sequential", "trace", "sim", "verify", "seeds", "draw"],
+  real: [...bottom, "structures", "protocols", "trace", "sim"],
+  "exercise-types": [...bottom, "sequential", "structures", "protocols", "sim", "verify", "seeds"],
+  grade: [
+    ...bottom,
+    "aliases",
+    "bundler",
+    "structures",
+    "protocols",
+    "trace",
+    "sim",
+    "verify",
+    "seeds",
+    "draw",
+    "real",
+    "what-if",
+    "lines",
+    "labs",
+    "exercise-types",
+  ],
+};
+
+/** The folders of app/, from the bottom up: each may import those that it names. */
+const appFolders: Readonly<Record<string, readonly string[]>> = {
+  bin: [],
+  notebook: [],
+  etcd: [],
+  cluster: ["etcd"],
+  course: ["notebook"],
+  release: ["notebook", "course"],
+  work: ["notebook", "course"],
+  kernel: ["notebook", "course", "work"],
+  "browser-kernel": ["notebook", "course", "kernel"],
+  grade: ["notebook", "course", "work"],
+  site: ["notebook", "course", "kernel", "browser-kernel"],
+  page: ["notebook", "course", "work", "kernel", "browser-kernel", "site"],
+  server: ["notebook", "course", "work", "kernel", "site"],
+  cli: ["notebook", "etcd", "cluster", "course", "work", "kernel", "browser-kernel", "grade", "site", "server"],
+};
+
+/** Packages and parts of Node that a file of lib/ may use, and why. A path ending in `/` stands for a folder. */
+const packages: readonly { readonly path: string; readonly names: readonly string[]; readonly why: string }[] = [
+  { path: "sim/random.ts", names: ["seedrandom"], why: "the one source of randomness, seeded" },
+  { path: "draw/", names: ["vega", "vega-lite"], why: "charts are drawn as SVG without a browser" },
+  { path: "draw/show.ts", names: ["node:module"], why: "finds the kernel among the modules that are loaded" },
+  { path: "bundler/", names: ["node:module"], why: "esbuild and vega are heavy: loaded when first needed" },
+  { path: "draw/player/html.ts", names: ["node:path"], why: "finds the source of the player's view" },
+  { path: "verify/explore/limits.ts", names: ["node:os", "node:v8"], why: "how much memory a search may take" },
+  { path: "lines/counters.ts", names: ["@tslab/typescript-for-tslab"], why: "types of the parser that it is given" },
+  { path: "real/", names: ["node:"], why: "sockets, files and processes" },
+  { path: "grade/", names: ["node:"], why: "finds an exercise's file and runs it aside" },
+  {
+    path: "grade/compiler/bundle.ts",
+    names: ["esbuild"],
+    why: "what an answer may import of the library becomes a script",
+  },
+  {
+    path: "grade/",
+    names: ["@tslab/typescript-for-tslab"],
+    why: "types of the compiler that answers are compiled with",
+  },
+];
+
+/** The layer of a path below lib/: its folder, or the file's own name. */
+function layerOf(inside: string): string {
+  const [first = ""] = inside.split("/");
+  return inside.includes("/") ? first : first.replace(/\.ts$/, "");
+}
+
+/** Where a relative import leads, relative to the course. */
+const target = (file: TextFile, specifier: string): string =>
+  posix.normalize(posix.join(posix.dirname(file.path), specifier));
+
+/** Imports inside lib/. */
+export function libraryLayers(file: TextFile): Problem[] {
+  const inside = file.path.replace(/^lib\//, "");
+  const layer = layerOf(inside);
+  const allowed = layer === "index" || layer === "core" ? Object.keys(layers) : layers[layer];
+  if (allowed === undefined) return [{ path: file.path, line: 1, message: `lib/${layer} is no layer that is known` }];
+  return importsOf(file).flatMap(({ specifier, node }) => {
+    const fault = specifier.startsWith(".")
+      ? relativeFault(target(file, specifier), layer, allowed, specifier)
+      : packageFault(inside, specifier);
+    return fault === undefined ? [] : [problemAt(file, node, fault)];
+  });
+}
+
+function relativeFault(to: string, from: string, allowed: readonly string[], specifier: string): string | undefined {
+  if (/\.(?:ts|js|mjs|cjs)$/.test(specifier)) return `imports ${specifier}: without the extension`;
+  if (!to.startsWith("lib/")) return `imports ${specifier}: lib knows nothing above itself`;
+  const layer = layerOf(to.replace(/^lib\//, ""));
+  if (layer === "index") return `imports ${specifier}: the index imports everybody, and nobody imports it`;
+  if (layer === from || allowed.includes(layer)) return undefined;
+  return `imports ${specifier}: ${from} may import ${allowed.length === 0 ? "nothing" : allowed.join(", ")}`;
+}
+
+function packageFault(inside: string, specifier: string): string | undefined {
+  const entries = packages.filter(({ path }) => (path.endsWith("/") ? inside.startsWith(path) : inside === path));
+  const allowed = entries.some(({ names }) =>
+    names.some((name) => specifier === name || (name === "node:" && specifier.startsWith("node:"))),
+  );
+  return allowed
+    ? undefined
+    : `imports ${specifier}: not among what this file may use (test/repository/tidy/layers.ts)`;
+}
+
+/**
+ * Imports in app/: the library by its name, except for drawings and results in the page, which must not carry the rest along, and
+ * for the insides of grading, which learners are not to see in the library and a browser does in another way.
+ */
+export function appLayers(file: TextFile): Problem[] {
+  const page = file.path.startsWith("app/page/");
+  return importsOf(file).flatMap(({ specifier, node }) => {
+    const to = specifier.startsWith(".") ? target(file, specifier) : "";
+    const fault = to.startsWith("lib/") ? libraryByPath(file, to, page) : insideApp(file, to, specifier);
+    return fault === undefined ? [] : [problemAt(file, node, `imports ${specifier}: ${fault}`)];
+  });
+}
+
+function libraryByPath(file: TextFile, to: string, page: boolean): string | undefined {
+  if (to === "lib/options/nearest" || to === "lib/real/storage/rename" || to.startsWith("lib/lines/")) return undefined;
+  // A kernel answers interrupts before any cell has loaded the library.
+  if (file.path.startsWith("app/kernel/") && to === "lib/step/interrupt") return undefined;
+  if (file.path.startsWith("app/notebook/") && (to === "lib/draw/units" || to === "lib/grade/feedback/shown-result"))
+    return undefined;
+  if (/^app\/(?:grade|browser-kernel)\//.test(file.path) && to.startsWith("lib/grade/")) return undefined;
+  // The page's types come with the contract's, and must not bring Node's along, as all of the library would.
+  const isShared = /^app\/(?:course\/contract|work\/attempts|site\/formats)\.ts$/.test(file.path);
+  if ((page || isShared) && /^lib\/grade\/(?:result|stages|processes\/messages)$/.test(to)) return undefined;
+  if (page && to === "lib/labs/evidence") return undefined;
+  // Generated problems need no kernel.
+  if (file.path.startsWith("app/page/practice/") && to.startsWith("lib/problems/")) return undefined;
+  // Cells and answers are examined for the same slips.
+  if (
+    file.path === "app/kernel/compiler/compiler.ts" &&
+    /^lib\/grade\/compiler\/(?:lookalikes|unrun-generators)$/.test(to)
+  )
+    return undefined;
+  // The run on the first page needs no kernel.
+  if (file.path === "app/page/model/first-run.ts" && /^lib\/(?:sim|protocols)\//.test(to)) return undefined;
+  if (
+    page &&
+    /^lib\/(?:draw|trace|model\/data|protocol|grade\/(?:check-answer|compiler\/compile|feedback\/(?:explain|measures|shown-result))$|what-if\/(?:choices|messages|intervention)$)(?:\/|$)/.test(
+      to,
+    )
+  )
+    return undefined;
+  return 'write "distlab" (only the page may import lib/draw, lib/trace and the words of a result by path, and app/grade and app/browser-kernel lib/grade)';
+}
+
+function insideApp(file: TextFile, to: string, specifier: string): string | undefined {
+  const from = layerOf(file.path.replace(/^app\//, ""));
+  if (from === "page" && specifier.startsWith("node:")) return "the page runs in a browser";
+  if (to === "") return undefined;
+  if (!to.startsWith("app/")) return "this is outside app/";
+  const allowed = appFolders[from];
+  if (allowed === undefined) return `app/${from} is no layer that is known`;
+  const layer = layerOf(to.replace(/^app\//, ""));
+  if (layer === from || allowed.includes(layer)) return undefined;
+  return `${from} may import ${allowed.length === 0 ? "nothing" : allowed.join(", ")}`;
+}
+
+/** Exercises, solutions and variants import the library by its name, and nothing else. */
+export function learnerLayers(file: TextFile): Problem[] {
+  return importsOf(file)
+    .filter(({ specifier }) => specifier !== "distlab")
+    .map(({ specifier, node }) => problemAt(file, node, `imports ${specifier}: only "distlab" is allowed`));
+}

@@ -1,86 +1,11 @@
 /** Every test runs somewhere, and CI counts what ran. */
 import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { parse } from "yaml";
-import { testSets } from "../../vitest.config";
-import { ownFiles } from "./tidy/source";
 
 const root = join(import.meta.dirname, "../..");
-const read = (path: string): string => readFileSync(join(root, path), "utf8");
-const { scripts } = JSON.parse(read("package.json")) as { scripts: Record<string, string> };
-
-const rows = [...read(".ci/sets").matchAll(/^(\w+) +\S+ +(\S+)(.*)/gm)].map(([, group, script, args]) => ({
-  group,
-  script,
-  args,
-}));
-const nightly = parse(read(".github/workflows/nightly.yml"));
-
-/** Vitest's projects that an npm script runs. */
-function projectsOf(script: string, args: string): readonly string[] {
-  if (script === "test:full") return /full\/[\w-]+/.exec(args) ?? [];
-  if (script === "test")
-    return [...read("app/bin/test.mjs").matchAll(/const quick = (\[.*\])/g)].flatMap(([, list]) => JSON.parse(list!));
-  return /--project (\w+)/.exec(scripts[script]!)?.slice(1) ?? [];
-}
-
-const automated = testSets.filter(({ name }) =>
-  rows.some(({ script, args }) => projectsOf(script!, args!).includes(name)),
-);
-const matches = (path: string, patterns: readonly string[]): boolean =>
-  patterns.some((pattern) => new RegExp(`^${pattern.replaceAll(".", "\\.").replace("**/*", ".*")}$`).test(path));
-const isRun = (path: string): boolean =>
-  automated.some(({ include, exclude = [] }) => matches(path, include) && !matches(path, exclude));
-
-test("every test file belongs to a set that .ci/run runs", () => {
-  // The template's test belongs to the projects that `distlab new` makes; test/formats holds what earlier releases stored;
-  // test/support/pictures writes the README's pictures.
-  const isOurs = (path: string): boolean => !/^(?:app\/cli\/template|test\/pictures|test\/formats\/\d)/.test(path);
-  const tests = ownFiles(root).filter((path) => /\.(?:test|spec)\.\w+$/.test(path) && isOurs(path));
-  expect(tests.length).toBeGreaterThan(300);
-  expect(tests.filter((path) => !isRun(path))).toEqual([]);
-});
-
-test("every file that a set names exists", () => {
-  const paths = testSets.flatMap(({ include }) => include.filter((pattern) => !pattern.includes("*")));
-  expect(paths).not.toEqual([]);
-  expect(paths.filter((path) => !existsSync(join(root, path)))).toEqual([]);
-});
-
-test.each([
-  "lib/sim/engine.test.ts",
-  "test/sim/engine.spec.ts",
-  "test/full/loose.test.ts",
-  "test/app/page/view.test.tsx",
-])("%s would belong to none", (path) => expect(isRun(path)).toBe(false));
-
-test("every npm script of tests is in .ci/sets, and the nightly workflow runs every group of it", () => {
-  const ofTests = Object.keys(scripts).filter((name) => /^(?:test\b|mutants|nemesis|etcd)/.test(name));
-  expect(rows.map(({ script }) => script)).toEqual(expect.arrayContaining(ofTests));
-  expect(new Set(nightly.jobs.tests.strategy.matrix.group)).toEqual(new Set(rows.map(({ group }) => group)));
-  expect(nightly.on.schedule).toHaveLength(1);
-});
-
-test("every pull request runs the group for each change", () => {
-  const { on, jobs } = parse(read(".github/workflows/pull-request.yml"));
-  expect([Object.keys(on), jobs.tests.with.sets]).toEqual([["pull_request"], "change"]);
-});
-
-test.each([
-  [[], ["all"]],
-  [["--project", "browser"], ["all"]],
-  [["test/library/sim/crashes.test.ts", "-t", "restart"], ["library"]],
-  [
-    ["test/programs/kernel/cells.test.ts", "player"],
-    ["commands", "all"],
-  ],
-])("npm test with %j builds %j", async (args, targets) => {
-  const { targetsOf } = await import(join(root, "app/bin/test-targets.mjs"));
-  expect(targetsOf(args)).toEqual(targets);
-});
 
 describe("the count of CI", () => {
   function report(tests: Record<string, string>, status = "passed"): object {

@@ -55,6 +55,7 @@ export default defineConfig({
         maxConcurrency: availableParallelism(),
         tags,
         ...options,
+        ...(process.env["DISTLAB_SOAK"] === "1" ? within(600_000) : {}),
       },
     })),
   },

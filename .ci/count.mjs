@@ -7,7 +7,7 @@ const [folder, ...sets] = process.argv.slice(2);
 const count = { passed: 0, failed: 0 };
 const failures = [];
 const durations = [];
-const [ran, leftOut] = [new Set(), new Set()];
+const leftOut = new Set();
 
 function fail(text) {
   failures.push(text);
@@ -22,7 +22,7 @@ function readFileOfTests(set, { name, status, message, assertionResults, startTi
   }
   for (const test of assertionResults) {
     const title = `${name}: ${test.fullName}`;
-    (["passed", "failed"].includes(test.status) ? ran : leftOut).add(title);
+    if (!["passed", "failed"].includes(test.status)) leftOut.add(title);
     if (test.status === "failed")
       failures.push(`${set}: ${title}\n  ${test.failureMessages.join("\n").slice(0, 2000)}`);
   }
@@ -44,8 +44,7 @@ function readSet(name, end) {
 for (const set of sets) readSet(...set.split("="));
 const slowest = durations.toSorted((one, other) => other.seconds - one.seconds).slice(0, 20);
 for (const { name, seconds } of slowest) console.log(`${seconds} s ${name}`);
-// One set may leave a test to another.
-const skipped = [...leftOut].filter((title) => !ran.has(title));
+const skipped = [...leftOut];
 for (const title of skipped) console.log(`SKIPPED ${title}`);
 for (const failure of failures) console.log(`FAILED ${failure}`);
 console.log(`${skipped.length} skipped`);

@@ -1,4 +1,4 @@
-# Runs every test with Node 24, the quick sets with the oldest version, and the shortest with the others. It also looks
+# Runs every test with Node 24, those for each change with the oldest version, and the shortest with the others. It also looks
 # for published advisories about the locked packages.
 name: Nightly
 
@@ -16,11 +16,11 @@ jobs:
       fail-fast: false
       matrix:
         node: [24]
-        group: [change, nightly, full, soak]
+        group: [change, release, search]
         include:
           - { node: 20, group: change }
-          - { node: 22, group: test processes }
-          - { node: 26, group: test processes }
+          - { node: 22, group: quick programs }
+          - { node: 26, group: quick programs }
     uses: ./.github/workflows/sets.yml
     with:
       node: ${{ matrix.node }}

@@ -1,4 +1,4 @@
-# Runs the quick sets for every pull request.
+# Runs .ci/run for every pull request.
 name: Pull request
 
 on:

@@ -24,8 +24,8 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - name: Install micromamba, with which the set "hub" gets JupyterHub
-        if: inputs.sets == 'full'
+      - name: Install micromamba, with which the piece "hub" gets JupyterHub
+        if: inputs.sets == 'release'
         run: |
           curl -fsSL https://github.com/mamba-org/micromamba-releases/releases/latest/download/micromamba-linux-64 -o /usr/local/bin/micromamba
           chmod +x /usr/local/bin/micromamba

@@ -10,7 +10,7 @@
 const step = (file, name, { after = [], inputs = [] } = {}) => ({
   after,
   inputs: [`app/bin/${file}`, "package-lock.json", "tsconfig.json", ...inputs],
-  run: async (options) => (await import(`./${file}`))[name](options),
+  run: async (options) => (await import(new URL(file, import.meta.url).href))[name](options),
 });
 
 const pageConfigFiles = ["package.json", "lib/package.json", "app/page/tsconfig.json"];

@@ -13,18 +13,32 @@ export const quickPaths = [
   "test/grading/commands/one-exercise.test.ts",
 ];
 
+/** Whether a file's text can hold a case that runs for each change. */
+const mayRunForChange = (text) => !text.includes("@module-tag release") || /\bsample(?:dIf)?\b/.test(text);
+const isForRelease = (tags) => tags.includes("release") && !tags.includes("sample");
+
 /**
- * The cases that a run takes. `tags` is vitest's filter. `mayHave` tells from a file's text whether it can hold such a
- * case, because vitest would load every file to find out.
+ * The cases that a run takes: `filter` says it to vitest, and `takes` to the report. `mayHave` tells from a file's text
+ * whether it can hold such a case, because vitest would load every file to find out.
  */
 export const selections = {
-  quick: { tags: "!long && !release", mayHave: (text) => !/@module-tag (?:long|release)/.test(text) },
-  change: {
-    tags: "!release || sample",
-    mayHave: (text) => !text.includes("@module-tag release") || /"sample"|sampledIf/.test(text),
+  quick: {
+    filter: "!long && !sample && !release",
+    takes: (tags) => tags.length === 0,
+    mayHave: (text) => !text.includes("@module-tag"),
   },
-  release: { tags: "release && !sample", mayHave: (text) => /@module-tag release|"release"|sampledIf/.test(text) },
-  all: { tags: undefined, mayHave: () => true },
+  long: {
+    filter: "sample || (long && !release)",
+    takes: (tags) => tags.length > 0 && !isForRelease(tags),
+    mayHave: (text) => mayRunForChange(text) && /tag|sampledIf/.test(text),
+  },
+  change: { filter: "!release || sample", takes: (tags) => !isForRelease(tags), mayHave: mayRunForChange },
+  release: {
+    filter: "release && !sample",
+    takes: isForRelease,
+    mayHave: (text) => /@module-tag release|"release"|sampledIf/.test(text),
+  },
+  all: { filter: undefined, takes: () => true, mayHave: () => true },
 };
 
 /** @returns {string[]} paths from the course's folder, with forward slashes */

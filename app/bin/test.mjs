@@ -7,12 +7,15 @@ import { join } from "node:path";
 import { root, setUp } from "./setup.mjs";
 import { filesNamed, filesWith, quickPaths, selections, sets, targetsOf } from "./test-sets.mjs";
 
-const args = process.argv.slice(2);
+// `--project browser` means the same as `browser`.
+const args = process.argv.slice(2).filter((arg) => arg !== "--project");
 const selectionFlags = Object.keys(selections).map((name) => `--${name}`);
 const takesValue = /^(?:-t|--(?:testNamePattern|exclude|maxWorkers|reporter|shard|bail|testTimeout))$/;
 const isName = (arg, index) => !arg.startsWith("-") && !takesValue.test(args[index - 1] ?? "");
 const names = args.filter(isName);
-const vitestArgs = args.filter((arg, index) => !isName(arg, index) && !selectionFlags.includes(arg));
+const vitestArgs = args.filter((arg, index) => !isName(arg, index) && ![...selectionFlags, "--search"].includes(arg));
+// Tests with fixed seeds then search for failing ones: test/search/search.ts.
+if (args.includes("--search")) process.env.DISTLAB_SOAK = "1";
 
 function chooseSelection() {
   const flag = args.findLast((arg) => selectionFlags.includes(arg));
@@ -31,7 +34,13 @@ function chooseFiles(selection) {
   if (unknown !== undefined)
     refuse(`"${unknown}" is no set, and no part of a test file's path. The sets are: ${sets.join(", ")}.`);
   const defaults = selection === "quick" ? quickPaths : sets;
-  const files = filesWith(selection, [...new Set((names.length > 0 ? names : defaults).flatMap(filesNamed))]);
+  // Paths narrow a set, so that `npm run test:browser -- practice` runs only those files.
+  const [ofSets, ofPaths] = [true, false].map((isSet) =>
+    names.filter((name) => sets.includes(name) === isSet).flatMap(filesNamed),
+  );
+  const named =
+    ofSets.length > 0 && ofPaths.length > 0 ? ofPaths.filter((path) => ofSets.includes(path)) : [...ofSets, ...ofPaths];
+  const files = filesWith(selection, [...new Set(names.length > 0 ? named : defaults.flatMap(filesNamed))]);
   if (files.length === 0) refuse(`No case of ${names.join(", ")} is selected. Add --all to run every case.`);
   return files;
 }
@@ -43,8 +52,8 @@ function scriptOf(name) {
   return join(folder, typeof bin === "string" ? bin : bin[name]);
 }
 
-function runStep(name, script, scriptArgs, env = process.env) {
-  const result = spawnSync(process.execPath, [script, ...scriptArgs], { cwd: root, stdio: "inherit", env });
+function runStep(name, script, scriptArgs) {
+  const result = spawnSync(process.execPath, [script, ...scriptArgs], { cwd: root, stdio: "inherit" });
   if (result.status === 0) return;
   console.error(`\n${name} failed.`);
   process.exit(result.status ?? 1);
@@ -61,8 +70,10 @@ function checkStyleAndTypes() {
 }
 
 function optionsFor(selection, files) {
-  const options = ["--reporter=./test/support/progress.ts"];
-  if (selections[selection].tags) options.push(`--tagsFilter=${selections[selection].tags}`);
+  const options = ["--reporter=./test/support/progress.mjs"];
+  const [report, { filter }] = [process.env.DISTLAB_TEST_REPORT, selections[selection]];
+  if (report) options.push("--reporter=json", `--outputFile.json=${report}`);
+  if (filter) options.push(`--tagsFilter=${filter}`);
   // Vitest would leave one core free, which is half of a machine with two. Tests of programs and pages spend part of
   // their time waiting, and one more worker fills those pauses.
   const waits = files.every((path) => /^test\/(?:programs|browser)\//.test(path));

@@ -20,5 +20,5 @@ export function zipOf(files: readonly ZipInputFile[]): Buffer {
     const attrs = (isExecutable ? 0o100755 : 0o100644) << 16;
     return [name, [Buffer.from(bytes as Uint8Array), { attrs }]];
   });
-  return Buffer.from(zipSync(Object.fromEntries(entries) as Zippable, { mtime, os: unixOsCode }));
+  return Buffer.from(zipSync(Object.fromEntries(entries) as Zippable, { level: 9, mtime, os: unixOsCode }));
 }

@@ -1,14 +1,15 @@
 /** `npm run release`: sets the version, and records what the release promises. See docs/releases.md. */
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { Command, CommanderError } from "commander";
 import { recordChapters } from "./chapters";
-import { readNotebooks, readRecords } from "./files";
+import { readNotebooks, readRecords, samplesFolder } from "./files";
 import { recordPrograms, recordPublicNames } from "./programs";
 import { brokenPromises, readPromises, releasedChapterIds } from "./promises";
 import { recordSamples } from "./samples";
+import { forgetPassedPieces, testRecord } from "./tested";
 import { checkVersion, setVersion, versionOf } from "./version";
 
 const git = (root: string, args: readonly string[], env = process.env): string =>
@@ -55,12 +56,15 @@ function record(root: string, revision: string, version?: string): void {
   console.log(`Recorded ${commit} as format version ${format}.`);
 }
 
-function makeRelease(root: string, version: string): void {
+function makeRelease(root: string, version: string, leftOut: readonly string[]): void {
   checkVersion(version, versionOf(root));
-  const changes = git(root, ["status", "--porcelain", "--untracked-files=no"]);
+  const changes = git(root, ["status", "--porcelain", "--untracked-files=no", "--", ":!.ci/passed"]);
   if (changes !== "") throw new Error(`A release records the last commit. Commit these changes first:\n${changes}`);
+  const tests = testRecord(root, leftOut);
   check(root, []);
   record(root, "HEAD", version);
+  writeFileSync(join(samplesFolder(root, readRecords(root).releases.length), "tests.txt"), tests);
+  forgetPassedPieces(root);
   setVersion(root, version);
   console.log(`The version is ${version}. To finish:`);
   console.log(`  git add test/formats && git commit -am "Release ${version}" && git tag v${version}`);
@@ -72,7 +76,10 @@ export function main(root: string, args: readonly string[]): void {
     .description("Sets the version, and records what the release promises")
     .exitOverride()
     .argument("<version>", "the new version, such as 1.2.0")
-    .action((version: string) => makeRelease(root, version));
+    .option("--without <piece=reason...>", "pieces of .ci/run --release that are left out, each with its reason")
+    .action((version: string, { without = [] }: { without?: readonly string[] }) =>
+      makeRelease(root, version, without),
+    );
   program
     .command("check [notebooks...]")
     .description("say what an author must write, so that old addresses and answers keep their meaning")

@@ -1,11 +1,68 @@
 /** Every test runs somewhere, and CI counts what ran. */
 import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
+import { parse } from "yaml";
+import { forgetPassedPieces, testRecord } from "../../app/release/tested";
+import { ownFiles } from "./tidy/source";
 
 const root = join(import.meta.dirname, "../..");
+
+const read = (path: string): string => readFileSync(join(root, path), "utf8");
+const { filesNamed, filesWith, sets, targetsOf } = await import(join(root, "app/bin/test-sets.mjs"));
+const rows = [...read(".ci/sets").matchAll(/^\w.*/gm)].map(([line]) => line.split(/ +/));
+
+/** The test files that the rows of a group name. */
+const filesOf = (group: string): string[] =>
+  rows
+    .filter((row) => row[0] === group && row[2] === "test")
+    .flatMap((row) => row.slice(4).filter((arg) => !arg.startsWith("-")))
+    .flatMap(filesNamed);
+
+test("every test file belongs to a set that .ci/run runs", () => {
+  // The template's test belongs to the projects that `distlab new` makes, and the others are run by hand.
+  const isOurs = (path: string): boolean =>
+    !/^(?:app\/cli\/template|test\/(?:support\/pictures|search|formats))/.test(path);
+  const tests = ownFiles(root).filter((path) => /\.(?:test|spec)\.\w+$/.test(path) && isOurs(path));
+  expect(tests.length).toBeGreaterThan(300);
+  const run = filesOf("change");
+  expect(tests.filter((path) => !run.includes(path))).toEqual([]);
+});
+
+test("every file with cases for a release belongs to a piece", () => {
+  const files = filesWith("release", sets.flatMap(filesNamed)) as string[];
+  expect(files.length).toBeGreaterThan(50);
+  const run = [...filesOf("release"), "test/repository/automation.test.ts"];
+  expect(files.filter((path) => !run.includes(path))).toEqual([]);
+});
+
+test("every npm script of tests names files that exist", () => {
+  const commands = Object.values<string>(JSON.parse(read("package.json")).scripts).filter((one) =>
+    one.includes("test.mjs"),
+  );
+  const names = commands.flatMap((command) => command.split(" ").slice(2)).filter((arg) => !arg.startsWith("-"));
+  expect(names).toContain("browser");
+  expect(names.filter((name) => filesNamed(name).length === 0)).toEqual([]);
+});
+
+test("a pull request runs the group for each change, and the night runs every group", () => {
+  expect(parse(read(".github/workflows/pull-request.yml")).jobs.tests.with.sets).toBe("change");
+  const { group } = parse(read(".github/workflows/nightly.yml")).jobs.tests.strategy.matrix;
+  expect(new Set(group)).toEqual(new Set(rows.map(([name]) => name)));
+});
+
+test.each([
+  ["browser", ["all"]],
+  ["test/library/sim/crashes.test.ts", ["library"]],
+  ["kernel/cells.test.ts", ["commands"]],
+])("npm test -- %s builds %j", (name, targets) => expect(targetsOf(filesNamed(name))).toEqual(targets));
+
+test("npm test refuses a name that is no set, and lists the sets", () => {
+  const { status, stderr } = spawnSync(process.execPath, [join(root, "app/bin/test.mjs"), "libary"]);
+  expect([status, String(stderr)]).toEqual([2, expect.stringMatching(/"libary" is no set.*repository, library/)]);
+});
 
 describe("the count of CI", () => {
   function report(tests: Record<string, string>, status = "passed"): object {
@@ -23,9 +80,9 @@ describe("the count of CI", () => {
     return [...String(stdout).trim().split("\n").slice(-2), `exit ${status}`].join("; ");
   }
 
-  test("a test that ran in no set is skipped, and so is a set that cannot run", () => {
-    const quick = report({ one: "passed", long: "skipped", linux: "skipped" });
-    const long = report({ one: "skipped", long: "passed", linux: "skipped" });
+  test("a test or a set that cannot run here is skipped", () => {
+    const quick = report({ one: "passed", linux: "skipped" });
+    const long = report({ long: "passed", linux: "skipped" });
     expect(counted({ quick, long }, "quick=0", "long=0", "wine=skipped")).toBe("2 skipped; 2 passed, 0 failed; exit 0");
   });
 
@@ -35,31 +92,52 @@ describe("the count of CI", () => {
   });
 });
 
+/** A repository with the scripts of CI, these rows, and a stand-in for npm that prints the script and its arguments. */
+function standIn(table: string, npm: string) {
+  const folder = mkdtempSync(join(tmpdir(), "distlab-ci-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const write = (path: string, text: string) => writeFileSync(join(folder, path), text, { mode: 0o755 });
+  for (const path of [".ci/run", ".ci/count.mjs", ".ci/failed-files.mjs", ".gitignore"])
+    cpSync(join(root, path), join(folder, path));
+  write(".ci/sets", table);
+  write(".ci/passed", "# Passed\n");
+  write("dpkg", "#!/bin/sh\n");
+  write("npm", `#!/bin/sh\nshift 2\necho "ran $*"\n${npm}`);
+  const commit = "git init -q && git add . && git -c user.name=a -c user.email=a@b commit -qm a";
+  execFileSync("sh", ["-c", commit], { cwd: folder });
+  const run = (args = "") => {
+    const command = `export RUN=$$ PATH="$PWD:$PATH" TMPDIR="$PWD"; exec .ci/run ${args}`;
+    return String(spawnSync("sh", ["-c", command], { cwd: folder }).stdout).match(/(?<=^ran ).+|^\d+ passed.*/gm);
+  };
+  return { folder, run, write };
+}
+
+test.runIf(process.platform === "linux")("a release waits for every piece, and only failed files run again", () => {
+  const { folder, run } = standIn(
+    "change zero zero\nrelease one one\nrelease two two\n",
+    `[ $1 = two ] && file='{ "name": "b.test.ts", "status": "failed", "assertionResults": [] }'
+echo '{ "numPassedTests": 1, "numFailedTests": 0, "testResults": ['"$file"'] }' >"$DISTLAB_TEST_REPORT"
+[ $1 != two ]`,
+  );
+  expect(run("--release")).toEqual(["one", "two", "2 passed, 1 failed"]);
+  expect(() => testRecord(folder, [])).toThrow("have not passed since the last release: two.");
+  expect(() => testRecord(folder, ["two="])).toThrow('it must be "piece=reason"');
+  expect(testRecord(folder, ["two=no Wine"])).toMatch(/^one: passed at \w{8}\ntwo: left out: no Wine\n$/);
+  expect(run("--release")).toEqual(["test -- b.test.ts --release", "1 passed, 0 failed"]);
+  expect(testRecord(folder, [])).toContain("two: passed at");
+  forgetPassedPieces(folder);
+  expect(() => testRecord(folder, [])).toThrow("release: one, two.");
+});
+
 describe.runIf(process.platform === "linux")("a run of CI that was cut short", () => {
-  /** Three sets, with a stand-in for npm: "one" fails, and "two" ends the whole run the first time. */
+  /** Three sets: "one" fails, and "two" ends the whole run the first time. */
   function cutShort() {
-    const folder = mkdtempSync(join(tmpdir(), "distlab-ci-"));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    const write = (path: string, text: string) => writeFileSync(join(folder, path), text, { mode: 0o755 });
-    for (const path of [".ci/run", ".ci/count.mjs", ".gitignore"]) cpSync(join(root, path), join(folder, path));
-    write(".ci/sets", "change one one\nchange two two\nchange three three\n");
-    write("dpkg", "#!/bin/sh\n");
-    write(
-      "npm",
-      `#!/bin/sh
-echo "ran $3"
-if [ $3 = two ] && [ ! -f cut.log ]; then touch cut.log; kill -9 $RUN; fi
+    const { run, write } = standIn(
+      "change one one\nchange two two\nchange three three\n",
+      `if [ $1 = two ] && [ ! -f cut.log ]; then touch cut.log; kill -9 $RUN; fi
 echo '{ "numPassedTests": 1, "numFailedTests": 0, "testResults": [] }' >"$DISTLAB_TEST_REPORT"
-[ $3 != one ]`,
+[ $1 != one ]`,
     );
-    const commit = "git init -q && git add . && git -c user.name=a -c user.email=a@b commit -qm a";
-    execFileSync("sh", ["-c", commit], { cwd: folder });
-    const run = () => {
-      const { stdout } = spawnSync("sh", ["-c", 'export RUN=$$ PATH="$PWD:$PATH" TMPDIR="$PWD"; exec .ci/run'], {
-        cwd: folder,
-      });
-      return String(stdout).match(/(?<=^ran )\w+|^\d+ passed.*/gm);
-    };
     expect(run()).toEqual(["one", "two"]);
     return { run, write };
   }

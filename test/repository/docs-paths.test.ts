@@ -1,7 +1,8 @@
-/** Every file, page and heading that a document names exists. */
+/** Every file, page and heading that a document or a comment names exists. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
+import { ownFiles } from "./tidy/source";
 
 const root = join(import.meta.dirname, "../..");
 const read = (path: string): string => readFileSync(join(root, path), "utf8");
@@ -31,6 +32,37 @@ function missingIn(page: string, text: string): string[] {
 
 test.each(["README.md", ...pages])("%s names only what exists", (page) => {
   expect(missingIn(page, read(page))).toEqual([]);
+});
+
+const files = ownFiles(root);
+const commentsOf = (code: string): string => code.match(/^\s*(?:\/\/|\/?\*|# ).*/gm)?.join("\n") ?? "";
+
+/** The paths in a text that the repository lacks. A path may begin in any folder, as `judge/remarks.ts` does. */
+function missingPaths(text: string): string[] {
+  const whole = (text.match(/(?<![\w/.-])(?:lib|app|test|bench|docs)\/[\w./-]*\w/g) ?? []).filter(
+    (path) => !existsSync(join(root, path)) && !existsSync(join(root, `${path}.ts`)),
+  );
+  const ends = (text.match(/(?<![\w/.<>-])\w[\w-]*\/[\w./-]*\.(?:tsx?|mjs)\b/g) ?? []).filter(
+    (path) => !files.some((file) => `/${file}`.endsWith(`/${path}`)),
+  );
+  return [...new Set([...whole, ...ends])].filter((path) => !/NN-|\/N\b|NAME|\bdist\b|^docs\/api/.test(path));
+}
+
+test("comments and decisions name only files that exist", () => {
+  // The aliases are about files that are gone.
+  const code = files.filter(
+    (path) => /\.(?:tsx?|mjs|css|sh|yml)$/.test(path) && !/^(?:lib\/aliases|test\/formats)\//.test(path),
+  );
+  const texts = [
+    ...code.map((path) => [path, commentsOf(read(path))] as const),
+    ...pages.filter((page) => page.includes("decisions")).map((page) => [page, read(page)] as const),
+  ];
+  expect(texts.flatMap(([path, text]) => missingPaths(text).map((missing) => `${path}: ${missing}`))).toEqual([]);
+});
+
+test("a missing file is found in a comment, and not in code", () => {
+  const code = '// docs/none.md, sim/engine.ts, sim/none.ts\nread("lib/other.ts");';
+  expect(missingPaths(commentsOf(code))).toEqual(["docs/none.md", "sim/none.ts"]);
 });
 
 test("a missing file, page and heading are found", () => {

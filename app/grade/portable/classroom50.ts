@@ -11,10 +11,12 @@ import { graderFiles } from "./grader-files";
 const maxBytes = 10_000_000;
 
 /**
- * Minifies built code. The sources of the library and the checks stay as they are: the judge is bundled from them.
+ * Minifies built code. The judge is bundled from the library's sources, which lose only their comments and types.
  * Our own code keeps its names, for stack traces.
  */
 function minifyFile(file: ZipInputFile): ZipInputFile {
+  if (/^course\/lib\/.*\.ts$/.test(file.name))
+    return { ...file, bytes: transformSync(file.bytes, { loader: "ts", charset: "utf8" }).code };
   const isCompiler = file.name.endsWith("/lib/typescript.js");
   if (!isCompiler && !/^course\/(?:app|lib)\/dist\/.*\.js$/.test(file.name)) return file;
   // Node finds the named exports of a CommonJS file by its syntax, so only white space and comments may go there.

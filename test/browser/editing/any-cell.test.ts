@@ -1,18 +1,10 @@
 /** On a fresh copy, Run on any single cell gives its committed result. */
 // @module-tag release
-import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { faultsOfSingleRuns } from "../support/any-cell";
-import { launch } from "../support/harness";
+import { browser, useBrowser } from "../support/session";
 
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(async () => {
-  await browser.close();
-});
+useBrowser();
 
 test.each([
   ["09-sharding", ["moved"]],

@@ -1,9 +1,7 @@
 /** Reading and running a chapter in a real browser, on a real server with a real kernel. */
 // @module-tag release
 import { readFileSync } from "node:fs";
-import type { Browser, BrowserContext } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import type { CourseFolder } from "../support/course";
+import { describe, expect, test } from "vitest";
 import { fixtureCourse } from "../support/fixture";
 import {
   cellOf,
@@ -11,8 +9,6 @@ import {
   editorOf,
   ended,
   kernelIs,
-  launch,
-  newContext,
   open,
   outputOf,
   poll,
@@ -20,36 +16,15 @@ import {
   stop,
   savedIs,
   scrollTo,
-  serve,
   textOf,
   type as typeInto,
 } from "../support/harness";
-import { keepsWork, hasServer, type CourseServer } from "../support/place";
+import { keepsWork, hasServer } from "../support/place";
 import { touchPlayer } from "../support/player-parts";
+import { context, course, server, useCourse, useNewReader } from "../support/session";
 
-let browser: Browser;
-let course: CourseFolder;
-let server: CourseServer;
-let context: BrowserContext;
-
-beforeAll(async () => {
-  browser = await launch();
-  course = fixtureCourse();
-  server = await serve(course);
-});
-afterAll(async () => {
-  await browser.close();
-  await server.close();
-  course.remove();
-});
-beforeEach(async () => {
-  course.restore();
-  context = await newContext(browser, server);
-});
-afterEach(async () => {
-  await context.close();
-  await server.endKernels();
-});
+useCourse(() => fixtureCourse());
+useNewReader();
 
 const chapter = "14-raft-election";
 
@@ -58,16 +33,20 @@ interface KernelModel {
 }
 
 describe("a chapter", () => {
-  test("runs whole: every cell ends, colours and a chart are drawn, and nothing goes wrong in the page", async () => {
-    const { page, faults } = await open(context, server, chapter);
-    await page.getByRole("button", { name: "Run all" }).click();
-    for (const id of ["first", "print", "chart", "player", "exercise", "last"]) await ended(page, id);
-    expect(await outputOf(page, "first").textContent()).toContain("C");
-    expect(await outputOf(page, "print").locator(".ansi-green").textContent()).toBe("elected");
-    await cellOf(page, "chart").locator(".chart-place svg .mark-line path").waitFor();
-    expect(await outputOf(page, "exercise").textContent()).toContain("checked 14-raft-election/request-vote");
-    expect(faults).toEqual([]);
-  });
+  test(
+    "runs whole: every cell ends, colours and a chart are drawn, and nothing goes wrong in the page",
+    { tags: "sample" },
+    async () => {
+      const { page, faults } = await open(context, server, chapter);
+      await page.getByRole("button", { name: "Run all" }).click();
+      for (const id of ["first", "print", "chart", "player", "exercise", "last"]) await ended(page, id);
+      expect(await outputOf(page, "first").textContent()).toContain("C");
+      expect(await outputOf(page, "print").locator(".ansi-green").textContent()).toBe("elected");
+      await cellOf(page, "chart").locator(".chart-place svg .mark-line path").waitFor();
+      expect(await outputOf(page, "exercise").textContent()).toContain("checked 14-raft-election/request-vote");
+      expect(faults).toEqual([]);
+    },
+  );
 
   test("shows formulas, tables, footnotes and answers to unfold", async () => {
     const { page } = await open(context, server, chapter);
@@ -198,20 +177,24 @@ describe("a chapter", () => {
     });
   }
 
-  test("shows an error at its line, for what the compiler refuses and for what is thrown", async () => {
-    const { page } = await open(context, server, chapter);
-    await typeInto(page, "first", "const a = 1;\nconst b: string = a;");
-    await run(page, "first");
-    await cellOf(page, "first").locator(".cm-line:nth-child(2) .cm-lintRange-error").waitFor();
-    expect(await outputOf(page, "first").getByRole("button", { name: "Line 2" }).isVisible()).toBe(true);
+  test(
+    "shows an error at its line, for what the compiler refuses and for what is thrown",
+    { tags: "sample" },
+    async () => {
+      const { page } = await open(context, server, chapter);
+      await typeInto(page, "first", "const a = 1;\nconst b: string = a;");
+      await run(page, "first");
+      await cellOf(page, "first").locator(".cm-line:nth-child(2) .cm-lintRange-error").waitFor();
+      expect(await outputOf(page, "first").getByRole("button", { name: "Line 2" }).isVisible()).toBe(true);
 
-    await typeInto(page, "last", "const ok = 1;\n\nthrow new RangeError('too far');");
-    await run(page, "last");
-    await cellOf(page, "last").locator(".cm-line:nth-child(3) .cm-lintRange-error").waitFor();
-    expect(await outputOf(page, "last").textContent()).toContain("too far");
-    await outputOf(page, "last").getByRole("button", { name: "Line 3" }).click();
-    expect(await page.evaluate("document.activeElement.closest('[data-cell]').dataset.cell")).toBe("last");
-  });
+      await typeInto(page, "last", "const ok = 1;\n\nthrow new RangeError('too far');");
+      await run(page, "last");
+      await cellOf(page, "last").locator(".cm-line:nth-child(3) .cm-lintRange-error").waitFor();
+      expect(await outputOf(page, "last").textContent()).toContain("too far");
+      await outputOf(page, "last").getByRole("button", { name: "Line 3" }).click();
+      expect(await page.evaluate("document.activeElement.closest('[data-cell]').dataset.cell")).toBe("last");
+    },
+  );
 
   test("stops at the first error when all cells are run", async () => {
     const { page } = await open(context, server, chapter);
@@ -223,7 +206,7 @@ describe("a chapter", () => {
     expect(await cellOf(page, "last").locator(".run-note").count()).toBe(0);
   });
 
-  test("interrupts an endless loop and goes on with the same variables", async () => {
+  test("interrupts an endless loop and goes on with the same variables", { tags: "sample" }, async () => {
     const { page } = await open(context, server, chapter);
     await run(page, "first");
     await typeInto(page, "print", "while (true) {}");

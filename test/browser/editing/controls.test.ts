@@ -1,10 +1,11 @@
 /** Sliders and choices in the page: what depends on them follows, the last value wins, and nothing is left behind. */
 // @module-tag release
-import type { Browser, BrowserContext, Locator, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
-import { makeCourse, type CourseFolder } from "../support/course";
-import { cellOf, launch, newContext, open, outputOf, poll, run, savedIs, serve, type } from "../support/harness";
-import { hasServer, keepsWork, type CourseServer } from "../support/place";
+import type { Locator, Page } from "playwright-core";
+import { expect, test } from "vitest";
+import { makeCourse } from "../support/course";
+import { cellOf, open, outputOf, poll, run, savedIs, type } from "../support/harness";
+import { hasServer, keepsWork } from "../support/place";
+import { context, server, useCourse, useNewReader } from "../support/session";
 
 const wait = "const wait = (ms: number) => new Promise((done) => setTimeout(done, ms));";
 const k = (max: number, more = ""): string =>
@@ -41,29 +42,8 @@ console.log(k * (by === "two" ? 2 : 3));`,
   }),
 ];
 
-let browser: Browser;
-let course: CourseFolder;
-let server: CourseServer;
-let context: BrowserContext;
-
-beforeAll(async () => {
-  browser = await launch();
-  course = makeCourse(chapters, {});
-  server = await serve(course);
-});
-afterAll(async () => {
-  await browser.close();
-  await server.close();
-  course.remove();
-});
-beforeEach(async () => {
-  course.restore();
-  context = await newContext(browser, server);
-});
-afterEach(async () => {
-  await context.close();
-  await server.endKernels();
-});
+useCourse(() => makeCourse(chapters, {}));
+useNewReader();
 
 const shown = async (page: Page, id: string): Promise<string> => (await outputOf(page, id).textContent())!.trim();
 const slider = (page: Page): Locator => page.getByRole("slider", { name: "K" });

@@ -1,12 +1,11 @@
 /** A chapter shows only its lesson, an experiment in it is marked and can be taken back, and no stray key changes it. */
-import type { Browser, BrowserContext, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
-import { makeCourse, type CourseFolder } from "../support/course";
+import type { BrowserContext, Page } from "playwright-core";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { makeCourse } from "../support/course";
 import { startOwnNotebook } from "../support/fixture";
 import {
   cellOf,
   editorOf,
-  launch,
   newContext,
   open,
   outputOf,
@@ -14,11 +13,10 @@ import {
   run,
   savedIs,
   scrollTo,
-  serve,
   textOf,
   type,
 } from "../support/harness";
-import type { CourseServer } from "../support/place";
+import { browser, course, server, useCourse } from "../support/session";
 
 const chapter = "05-two-generals";
 const printed = (text: string) => [{ output_type: "stream", name: "stdout", text }];
@@ -33,20 +31,9 @@ const cells = [
   { id: "last", source: "console.log(right);", outputs: printed("1\n") },
 ];
 
-let browser: Browser;
-let course: CourseFolder;
-let server: CourseServer;
 let context: BrowserContext;
 
-beforeAll(async () => {
-  course = makeCourse([{ id: chapter, distlab: { id: chapter, title: "Two generals" }, cells }], {});
-  [browser, server] = await Promise.all([launch(), serve(course)]);
-});
-afterAll(async () => {
-  await browser?.close();
-  await server?.close();
-  course?.remove();
-});
+useCourse(() => makeCourse([{ id: chapter, distlab: { id: chapter, title: "Two generals" }, cells }], {}));
 beforeEach(async () => {
   course.restore();
   context = await newContext(browser, server);

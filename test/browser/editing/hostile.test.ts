@@ -2,14 +2,14 @@
 import { readFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
-import type { Browser, BrowserContext } from "playwright-core";
+import type { BrowserContext } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { CourseFolder } from "../support/course";
 import { fixtureCourse } from "../support/fixture";
-import { cellOf, launch, newContext, open, outputOf, poll, serve, token, type OpenPage } from "../support/harness";
+import { cellOf, newContext, open, outputOf, poll, serve, token, type OpenPage } from "../support/harness";
 import type { CourseServer } from "../support/place";
+import { browser, useBrowser } from "../support/session";
 
-let browser: Browser;
 let course: CourseFolder;
 let server: CourseServer;
 let context: BrowserContext;
@@ -20,8 +20,8 @@ const answers: { url: string; frame: string }[] = [];
 let evil: Server;
 const calls: string[] = [];
 
+useBrowser();
 beforeAll(async () => {
-  browser = await launch();
   evil = createServer((request, response) => {
     calls.push(request.url ?? "");
     response.end();
@@ -40,7 +40,6 @@ beforeAll(async () => {
   await opened.page.waitForTimeout(1000);
 });
 afterAll(async () => {
-  await browser.close();
   await server.close();
   evil.close();
   course.remove();

@@ -1,23 +1,11 @@
 /** Cells that know what they need: what Run runs, what a change marks, and that nothing else runs. */
 // @module-tag release
-import type { Browser, BrowserContext, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
-import { makeCourse, type CourseFolder } from "../support/course";
-import {
-  cellOf,
-  chooseForCell,
-  ended,
-  launch,
-  newContext,
-  open,
-  outputOf,
-  poll,
-  run,
-  savedIs,
-  serve,
-  type,
-} from "../support/harness";
-import { keepsWork, type CourseServer } from "../support/place";
+import type { Page } from "playwright-core";
+import { expect, test } from "vitest";
+import { makeCourse } from "../support/course";
+import { cellOf, chooseForCell, ended, open, outputOf, poll, run, savedIs, type } from "../support/harness";
+import { keepsWork } from "../support/place";
+import { context, server, useCourse, useNewReader } from "../support/session";
 
 const text = (value: string): unknown => ({ output_type: "stream", name: "stdout", text: `${value}\n` });
 /** Cells as their ids and codes, with what they showed when they were last run. */
@@ -45,29 +33,8 @@ const chapters = [
   }),
 ];
 
-let browser: Browser;
-let course: CourseFolder;
-let server: CourseServer;
-let context: BrowserContext;
-
-beforeAll(async () => {
-  browser = await launch();
-  course = makeCourse(chapters, {});
-  server = await serve(course);
-});
-afterAll(async () => {
-  await browser.close();
-  await server.close();
-  course.remove();
-});
-beforeEach(async () => {
-  course.restore();
-  context = await newContext(browser, server);
-});
-afterEach(async () => {
-  await context.close();
-  await server.endKernels();
-});
+useCourse(() => makeCourse(chapters, {}));
+useNewReader();
 
 const shown = async (page: Page, id: string): Promise<string> =>
   ((await outputOf(page, id).textContent()) ?? "").trim();

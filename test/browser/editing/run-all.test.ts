@@ -1,24 +1,22 @@
 /** A sample of chapters in a real browser, run whole from cleared outputs. */
 // @module-tag release
-import type { Browser } from "playwright-core";
 import { afterAll, afterEach, beforeAll, test } from "vitest";
 import { copyOfTheCourse, type CourseFolder } from "../support/course";
-import { launch, newContext, open, TestServer } from "../support/harness";
+import { newContext, open, TestServer } from "../support/harness";
 import { runsWhole } from "../support/run-all";
 import { sampleNotebooks } from "../../programs/jupyter/sample";
+import { browser, useBrowser } from "../support/session";
 
-let browser: Browser;
 let course: CourseFolder;
 let server: TestServer;
 
+useBrowser();
 beforeAll(async () => {
-  browser = await launch();
   course = copyOfTheCourse();
   server = new TestServer(course);
   await server.start();
 });
 afterAll(async () => {
-  await browser.close();
   await server.close();
   course.remove();
 });

@@ -1,6 +1,6 @@
 /** Nothing that one has written is lost: two tabs, a server that is killed, a tab that is closed, a file that changes. */
 import { readFileSync, writeFileSync } from "node:fs";
-import type { Browser, BrowserContext } from "playwright-core";
+import type { BrowserContext } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import type { CourseFolder } from "../support/course";
 import { fixtureCourse } from "../support/fixture";
@@ -8,7 +8,6 @@ import {
   cellOf,
   editorOf,
   kernelIs,
-  launch,
   newContext,
   open,
   poll,
@@ -19,20 +18,19 @@ import {
   textOf,
   type as typeInto,
 } from "../support/harness";
+import { browser, useBrowser } from "../support/session";
 
-let browser: Browser;
 let course: CourseFolder;
 let server: TestServer;
 let context: BrowserContext;
 const chapter = "05-two-generals";
 
+useBrowser();
 beforeAll(async () => {
-  browser = await launch();
   course = fixtureCourse();
   server = new TestServer(course);
 });
 afterAll(async () => {
-  await browser.close();
   await server.close();
   course.remove();
 });

@@ -1,26 +1,25 @@
 /** Text that was written in two places, or for a server that is elsewhere now: all of it is still there afterwards. */
 // @module-tag release
 import { readFileSync } from "node:fs";
-import type { Browser, BrowserContext, Locator, Page } from "playwright-core";
+import type { BrowserContext, Locator, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import type { CourseFolder } from "../support/course";
 import { fixtureCourse } from "../support/fixture";
-import { launch, newContext, open, poll, savedIs, TestServer, textOf, type as typeInto } from "../support/harness";
+import { newContext, open, poll, savedIs, TestServer, textOf, type as typeInto } from "../support/harness";
+import { browser, useBrowser } from "../support/session";
 
-let browser: Browser;
 let course: CourseFolder;
 let server: TestServer;
 let context: BrowserContext;
 const chapter = "14-raft-election";
 const id = "14-raft-election/request-vote";
 
+useBrowser();
 beforeAll(async () => {
-  browser = await launch();
   course = fixtureCourse();
   server = new TestServer(course);
 });
 afterAll(async () => {
-  await browser.close();
   await server.close();
   course.remove();
 });

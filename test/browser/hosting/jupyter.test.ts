@@ -9,25 +9,14 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { AddressInfo } from "node:net";
-import type { Browser, Page } from "playwright-core";
+import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { CourseFolder } from "../support/course";
 import { fixtureCourse } from "../support/fixture";
-import {
-  cellOf,
-  kernelIs,
-  launch,
-  outputOf,
-  poll,
-  run,
-  savedIs,
-  textOf,
-  token,
-  type as typeInto,
-} from "../support/harness";
+import { cellOf, kernelIs, outputOf, poll, run, savedIs, textOf, token, type as typeInto } from "../support/harness";
+import { browser, useBrowser } from "../support/session";
 
 const repository = fileURLToPath(new URL("../../..", import.meta.url));
-let browser: Browser;
 let course: CourseFolder;
 let jupyter: ChildProcess;
 let origin: string;
@@ -96,13 +85,12 @@ async function answering(url: string, attempts = 150): Promise<void> {
   await answering(url, attempts - 1);
 }
 
+useBrowser();
 beforeAll(async () => {
-  browser = await launch();
   course = fixtureCourse();
   await startJupyter();
 });
 afterAll(async () => {
-  await browser.close();
   const gone = once(jupyter, "exit");
   jupyter.kill("SIGTERM");
   jupyter.kill("SIGTERM");

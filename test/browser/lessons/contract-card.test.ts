@@ -1,24 +1,11 @@
 /** A reader switches off a rule on a protocol's contract card, and sees what it prevents. */
 // @module-tag release
-import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
-import { copyOfTheCourse, type CourseFolder } from "../support/course";
-import { cellOf, launch, newContext, open, scrollTo, serve } from "../support/harness";
-import type { CourseServer } from "../support/place";
+import { expect, test } from "vitest";
+import { copyOfTheCourse } from "../support/course";
+import { cellOf, newContext, open, scrollTo } from "../support/harness";
+import { browser, server, useCourse } from "../support/session";
 
-let course: CourseFolder;
-let server: CourseServer;
-let browser: Browser;
-
-beforeAll(async () => {
-  course = copyOfTheCourse("committed");
-  [browser, server] = await Promise.all([launch(), serve(course, true)]);
-});
-afterAll(async () => {
-  await browser?.close();
-  await server?.close();
-  course?.remove();
-});
+useCourse(() => copyOfTheCourse("committed"), { graded: true });
 
 test("a rule that is switched off shows the shortest run that goes wrong, and comes back", async () => {
   const context = await newContext(browser, server);

@@ -1,56 +1,52 @@
 /** A link to a famous failure opens its run one step before it goes wrong, and the reader prevents it with one change. */
 // @module-tag release
-import type { Browser, BrowserContext, Locator } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import type { BrowserContext, Locator } from "playwright-core";
+import { beforeAll, expect, test } from "vitest";
 import { isNumberedChapter } from "../../../app/course/notebook-ids";
-import { chaptersOfTheCourse, copyOfTheCourse, type CourseFolder } from "../support/course";
+import { chaptersOfTheCourse, copyOfTheCourse } from "../support/course";
 import { failures, isOnScreen, phone, twoTapsTellAll } from "../support/failure-page";
-import { cellOf, launch, newContext, open, poll, serve } from "../support/harness";
-import type { CourseServer } from "../support/place";
+import { cellOf, newContext, open, poll } from "../support/harness";
+import { browser, server, useCourse } from "../support/session";
 
-let course: CourseFolder;
-let server: CourseServer;
-let browser: Browser;
 let context: BrowserContext;
 
+useCourse(() => copyOfTheCourse("committed"));
 beforeAll(async () => {
-  course = copyOfTheCourse("committed");
-  [browser, server] = await Promise.all([launch(), serve(course)]);
   context = await newContext(browser, server);
 });
-afterAll(async () => {
-  await browser?.close();
-  await server?.close();
-  course?.remove();
-});
 
-test("DynamoDB 2025: from a link to the moment before, and saved by one lost message", async () => {
-  const { page, faults } = await open(context, server, "famous-failures");
-  await page.goto(`${server.origin}/famous-failures.html#section-dynamodb-2025`);
-  await page.reload();
-  const cell = cellOf(page, "dynamodb-run");
-  const player = cell.getByRole("group", { name: /^Player/ }).first();
-  await player.waitFor();
-  expect(await page.getByRole("heading", { name: "DynamoDB, 2025" }).isVisible()).toBe(true);
-  const moment = player.getByRole("slider", { name: "Moment" });
-  expect(await moment.getAttribute("aria-valuetext")).toMatch(/^139 ms/);
-  // What is to come is hidden, but not half of the words beside the message that matters now.
-  const heightOf = async (part: Locator): Promise<number> => Number(await part.getAttribute("y"));
-  const baseLine = await heightOf(player.locator(".dlp-main text").filter({ hasText: "Apply 2" }).last());
-  expect(await heightOf(player.locator("rect.dlp-line"))).toBeGreaterThanOrEqual(baseLine + 3);
+test(
+  "DynamoDB 2025: from a link to the moment before, and saved by one lost message",
+  { tags: "sample" },
+  async () => {
+    const { page, faults } = await open(context, server, "famous-failures");
+    await page.goto(`${server.origin}/famous-failures.html#section-dynamodb-2025`);
+    await page.reload();
+    const cell = cellOf(page, "dynamodb-run");
+    const player = cell.getByRole("group", { name: /^Player/ }).first();
+    await player.waitFor();
+    expect(await page.getByRole("heading", { name: "DynamoDB, 2025" }).isVisible()).toBe(true);
+    const moment = player.getByRole("slider", { name: "Moment" });
+    expect(await moment.getAttribute("aria-valuetext")).toMatch(/^139 ms/);
+    // What is to come is hidden, but not half of the words beside the message that matters now.
+    const heightOf = async (part: Locator): Promise<number> => Number(await part.getAttribute("y"));
+    const baseLine = await heightOf(player.locator(".dlp-main text").filter({ hasText: "Apply 2" }).last());
+    expect(await heightOf(player.locator("rect.dlp-line"))).toBeGreaterThanOrEqual(baseLine + 3);
 
-  const verdictAfter = async (choice: RegExp): Promise<string> => {
-    await player.getByRole("button", { name: "What if …" }).click();
-    await cell.getByRole("button", { name: choice }).click({ timeout: 60_000 });
-    const verdict = await cell.locator(".future-verdict").innerText();
-    await cell.getByRole("button", { name: "Undo" }).click();
-    return verdict;
-  };
-  expect(await verdictAfter(/^Apply.* enactor1 → dns is lost$/)).toBe("Prevented, with one change");
-  expect(await verdictAfter(/^enactor1 crashes$/)).toMatch(/^It still fails, at \d+ ms: plan 2 is in force/);
-  expect(await verdictAfter(/^dns crashes$/)).toMatch(/^It fails in another way, at [\d.]+ ms: dns is down/);
-  expect(faults).toEqual([]);
-}, 120_000);
+    const verdictAfter = async (choice: RegExp): Promise<string> => {
+      await player.getByRole("button", { name: "What if …" }).click();
+      await cell.getByRole("button", { name: choice }).click({ timeout: 60_000 });
+      const verdict = await cell.locator(".future-verdict").innerText();
+      await cell.getByRole("button", { name: "Undo" }).click();
+      return verdict;
+    };
+    expect(await verdictAfter(/^Apply.* enactor1 → dns is lost$/)).toBe("Prevented, with one change");
+    expect(await verdictAfter(/^enactor1 crashes$/)).toMatch(/^It still fails, at \d+ ms: plan 2 is in force/);
+    expect(await verdictAfter(/^dns crashes$/)).toMatch(/^It fails in another way, at [\d.]+ ms: dns is down/);
+    expect(faults).toEqual([]);
+  },
+  120_000,
+);
 
 test("Your turn opens the choices after the run's end, and a prevented failure leads on and gets its tick", async () => {
   const page = await context.newPage();

@@ -1,31 +1,20 @@
 /** Figures in real chapters follow an edit, a slider and a player's step; summaries hide their answers, and can be printed. */
 // @module-tag release
-import type { Browser, BrowserContext, Locator } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
-import { copyOfTheCourse, type CourseFolder } from "../support/course";
-import { cellOf, chooseForCell, launch, newContext, open, poll, scrollTo, serve } from "../support/harness";
-import type { CourseServer } from "../support/place";
+import type { BrowserContext, Locator } from "playwright-core";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { copyOfTheCourse } from "../support/course";
+import { cellOf, chooseForCell, newContext, open, poll, scrollTo } from "../support/harness";
 import { buttonOf, standingStill } from "../support/player-parts";
+import { browser, server, useCourse } from "../support/session";
 
 const chapters = ["09-sharding", "11-quorums", "15-raft-log"];
-let browser: Browser;
-let course: CourseFolder;
-let server: CourseServer;
 let context: BrowserContext;
 
-beforeAll(async () => {
-  course = copyOfTheCourse("committed", chapters);
-  [browser, server] = await Promise.all([launch(), serve(course)]);
-});
+useCourse(() => copyOfTheCourse("committed", chapters));
 beforeEach(async () => {
   context = await newContext(browser, server, standingStill);
 });
 afterEach(() => context.close());
-afterAll(async () => {
-  await browser?.close();
-  await server?.close();
-  course?.remove();
-});
 
 async function openCell(chapter: string, id: string): Promise<Locator> {
   const cell = cellOf((await open(context, server, chapter)).page, id);

@@ -1,31 +1,22 @@
 /** Chapter 04's queue in the picture of the machines: stepped through, played, touched and put under another load. */
 // @module-tag release
-import type { Browser, Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
-import { copyOfTheCourse, type CourseFolder } from "../support/course";
-import { launch, newContext, open, poll, scrollTo, serve } from "../support/harness";
+import type { Locator, Page } from "playwright-core";
+import { beforeAll, expect, test } from "vitest";
+import { copyOfTheCourse } from "../support/course";
+import { newContext, open, poll, scrollTo } from "../support/harness";
 import { panelOf } from "../support/lines-parts";
 import { countedFromTrace, drawnIn, queueIn, stepsThroughQueue } from "../support/machines-parts";
-import type { CourseServer } from "../support/place";
 import { buttonOf, chooseFromMenu, isInWindow, momentOf, standingStill, openMore } from "../support/player-parts";
+import { browser, server, useCourse } from "../support/session";
 
-let course: CourseFolder;
-let server: CourseServer;
-let browser: Browser;
 let page: Page;
 let faults: readonly string[];
 let cell: Locator;
 
+useCourse(() => copyOfTheCourse("committed"), { graded: true });
 beforeAll(async () => {
-  course = copyOfTheCourse("committed");
-  [browser, server] = await Promise.all([launch(), serve(course, true)]);
   ({ page, faults } = await open(await newContext(browser, server, { hasTouch: true }), server, "04-back-pressure"));
   cell = await queueIn(page);
-});
-afterAll(async () => {
-  await browser?.close();
-  await server?.close();
-  course?.remove();
 });
 
 const slider = (name: string): Locator => cell.getByRole("slider", { name, exact: true });
@@ -49,12 +40,16 @@ async function placesOfFirstUpload(): Promise<readonly string[]> {
   return places;
 }
 
-test("at each step, the stacks and the dots are those of a plain count, also in words, beside the lines that ran", async () => {
-  await stepsThroughQueue(cell);
-  const [picture, code] = await Promise.all([cell.locator(".dlm").boundingBox(), panelOf(cell).boundingBox()]);
-  expect(picture!.x + picture!.width).toBeLessThanOrEqual(code!.x + 1);
-  await buttonOf(cell, "Hide code").click();
-});
+test(
+  "at each step, the stacks and the dots are those of a plain count, also in words, beside the lines that ran",
+  { tags: "sample" },
+  async () => {
+    await stepsThroughQueue(cell);
+    const [picture, code] = await Promise.all([cell.locator(".dlm").boundingBox(), panelOf(cell).boundingBox()]);
+    expect(picture!.x + picture!.width).toBeLessThanOrEqual(code!.x + 1);
+    await buttonOf(cell, "Hide code").click();
+  },
+);
 
 test("a message glides; with reduced motion, the run goes from step to step", async () => {
   expect((await placesOfFirstUpload()).length).toBeGreaterThan(3);

@@ -1,38 +1,32 @@
 /** An exercise with stages in its workbench: both checks, a failing run beside the code, going on from a solution, and a chart. */
-// @module-tag release
 import { readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import type { Browser, Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import type { Locator, Page } from "playwright-core";
+import { expect, onTestFinished, test } from "vitest";
 import { addTally, forgetful, id, solution, stub, wasteful } from "../../grading/answers/tally";
-import { copyOfTheCourse, type CourseFolder } from "../support/course";
-import { launch, newContext, open, poll, serve } from "../support/harness";
-import { hasServer, type CourseServer } from "../support/place";
+import { copyOfTheCourse } from "../support/course";
+import { newContext, open, poll } from "../support/harness";
+import { hasServer } from "../support/place";
 import { siteWith } from "../support/shared-site";
 import { serveFolder } from "../support/static-server";
+import { browser, course, server, useCourse } from "../support/session";
 
 const chapter = "05-two-generals";
 const pictures = process.env["PICTURES"];
-let browser: Browser;
-let course: CourseFolder;
-let server: CourseServer;
 
-beforeAll(async () => {
-  browser = await launch();
-  course = copyOfTheCourse("committed");
-  addTally(course.path);
-  writeFileSync(course.exercise(id), stub);
-  const notebook = JSON.parse(readFileSync(course.notebook(chapter), "utf8"));
-  const cell = { cell_type: "code", id: "tally", metadata: {}, execution_count: null, outputs: [] };
-  notebook.cells = [notebook.cells[0], { ...cell, source: `await check("${id}");` }];
-  writeFileSync(course.notebook(chapter), JSON.stringify(notebook));
-  server = await serve(course, true);
-});
-afterAll(async () => {
-  await browser.close();
-  await server.close();
-  course.remove();
-});
+useCourse(
+  () => {
+    const folder = copyOfTheCourse("committed");
+    addTally(folder.path);
+    writeFileSync(folder.exercise(id), stub);
+    const notebook = JSON.parse(readFileSync(folder.notebook(chapter), "utf8"));
+    const cell = { cell_type: "code", id: "tally", metadata: {}, execution_count: null, outputs: [] };
+    notebook.cells = [notebook.cells[0], { ...cell, source: `await check("${id}");` }];
+    writeFileSync(folder.notebook(chapter), JSON.stringify(notebook));
+    return folder;
+  },
+  { graded: true },
+);
 
 const exerciseOf = (page: Page): Locator => page.getByRole("main", { name: "Workbench" });
 const press = (page: Page, name: string) => exerciseOf(page).getByRole("button", { name, exact: true }).click();

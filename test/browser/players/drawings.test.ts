@@ -1,22 +1,18 @@
 /** Drawings in a real browser: a notebook's player works by itself, and letters are where they were measured to be. */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import type { Browser, BrowserContextOptions, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
+import type { BrowserContextOptions, Page } from "playwright-core";
+import { afterEach, describe, expect, test } from "vitest";
 import { chart } from "../../../lib/draw/chart";
 import { player } from "../../../lib/draw/player";
 import { spaceTime } from "../../../lib/draw/space-time";
 import { timeline } from "../../../lib/draw/timeline";
 import { election, randomRun, Scene } from "../../library/draw/scenes";
-import { launch } from "../support/harness";
+import { browser, useBrowser } from "../support/session";
 
-let browser: Browser;
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(async () => browser.close());
+useBrowser();
 afterEach(() => Promise.all(browser.contexts().map((context) => context.close())));
 
 /** A page with some markup in it, that may not load anything and may not complain. */

@@ -3,10 +3,9 @@
 import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { CourseFolder } from "../support/course";
-import { cellOf, launch, newContext, open, run, scrollTo, serve, type } from "../support/harness";
+import { cellOf, newContext, open, run, scrollTo, serve, type } from "../support/harness";
 import {
   commit,
   compareSteps,
@@ -20,10 +19,9 @@ import {
 import { buttonOf } from "../support/player-parts";
 import type { CourseServer } from "../support/place";
 import { serveFolder } from "../support/static-server";
+import { browser, useBrowser } from "../support/session";
 
-let browser: Browser;
-beforeAll(async () => void (browser = await launch()));
-afterAll(() => browser.close());
+useBrowser();
 
 const own = `import { player, simulate, type Protocol } from "distlab";
 const echo: Protocol<{ heard: number }, number> = {

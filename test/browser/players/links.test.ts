@@ -7,7 +7,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { Browser, BrowserContext, Page } from "playwright-core";
+import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 import { codeVersionOf } from "../../../app/course/released-chapters";
 import { readNotebook } from "../../../app/notebook/notebook";
@@ -15,7 +15,6 @@ import { encodeLink } from "../../../app/page/model/link";
 import { copyOfTheCourse, type CourseFolder } from "../support/course";
 import {
   cellOf,
-  launch,
   newContext,
   outputOf,
   poll,
@@ -27,6 +26,7 @@ import {
 } from "../support/harness";
 import { sharedSite } from "../support/shared-site";
 import { serveFolder, type StaticServer } from "../support/static-server";
+import { browser, useBrowser } from "../support/session";
 
 const repository = join(import.meta.dirname, "../../..");
 const chapter = "05-two-generals";
@@ -39,12 +39,12 @@ const linkWith = (source: string): Promise<string> =>
   });
 
 const folder = mkdtempSync(join(tmpdir(), "distlab-links-"));
-let browser: Browser;
 let files: StaticServer;
 let course: CourseFolder;
 let server: TestServer;
 let context: BrowserContext;
 
+useBrowser();
 beforeAll(async () => {
   files = await serveFolder(await sharedSite(), "/some/course/");
   course = copyOfTheCourse("committed");
@@ -52,10 +52,8 @@ beforeAll(async () => {
   writeFileSync(join(course.path, "package.json"), '{ "homepage": "https://course.example/distlab" }');
   server = new TestServer(course);
   await server.start();
-  browser = await launch();
 });
 afterAll(async () => {
-  await browser?.close();
   await server?.close();
   await files?.close();
   course?.remove();

@@ -1,10 +1,10 @@
 /** The player in the course's own chapters, at a desk, on a phone and on a wall; and long runs, played to their end. */
 // @module-tag release
 import { writeFileSync } from "node:fs";
-import type { Browser, Locator, Page } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { copyOfTheCourse, type CourseFolder } from "../support/course";
-import { cellOf, launch, newContext, open, poll, run, scrollTo, TestServer } from "../support/harness";
+import { cellOf, newContext, open, poll, run, scrollTo, TestServer } from "../support/harness";
 import {
   answerIsInWindow,
   buttonOf,
@@ -17,23 +17,23 @@ import {
   touchPlayer,
   openMore,
 } from "../support/player-parts";
+import { browser, useBrowser } from "../support/session";
 
 let course: CourseFolder;
 let server: TestServer;
-let browser: Browser;
 let faults: readonly string[] = [];
 
+useBrowser();
 beforeAll(async () => {
   course = copyOfTheCourse("committed");
   server = new TestServer(course, true);
-  [browser] = await Promise.all([launch(), server.start()]);
+  await server.start();
 });
 afterEach(async () => {
   await Promise.all(browser.contexts().map((context) => context.close()));
   expect(faults).toEqual([]);
 });
 afterAll(async () => {
-  await browser?.close();
   await server?.close();
   course?.remove();
 });

@@ -1,11 +1,10 @@
 /** The player in the page, on small runs that share one page and one kernel. test/full has the course's own chapters. */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import type { Browser, Locator, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
-import { makeCourse, type CourseFolder } from "../support/course";
-import { cellOf, ended, launch, newContext, open, poll, scrollTo, serve } from "../support/harness";
-import type { CourseServer } from "../support/place";
+import type { Locator, Page } from "playwright-core";
+import { afterEach, beforeAll, expect, test } from "vitest";
+import { makeCourse } from "../support/course";
+import { cellOf, ended, newContext, open, poll, scrollTo } from "../support/harness";
 import {
   answerIsInWindow,
   buttonOf,
@@ -18,6 +17,7 @@ import {
   touchPlayer,
   openMore,
 } from "../support/player-parts";
+import { browser, server, useCourse } from "../support/session";
 
 const cells = {
   setup: `import { crash, partition, playSchedule, player, raft, raftElection, simulate, spaceTime } from "distlab";
@@ -52,15 +52,13 @@ player(simulate({ protocol: five, faults, untilMs: 140 }), { begin: "end" });`,
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const desk = { width: 1360, height: 900 };
 
-let course: CourseFolder;
-let server: CourseServer;
-let browser: Browser;
 let page: Page;
 let faults: readonly string[];
 
+useCourse(() =>
+  makeCourse([{ id: "01-runs", cells: Object.entries(cells).map(([id, source]) => ({ id, source })) }], {}),
+);
 beforeAll(async () => {
-  course = makeCourse([{ id: "01-runs", cells: Object.entries(cells).map(([id, source]) => ({ id, source })) }], {});
-  [browser, server] = await Promise.all([launch(), serve(course)]);
   const context = await newContext(browser, server, { viewport: desk, ...standingStill });
   ({ page, faults } = await open(context, server, "01-runs"));
   await page.getByRole("button", { name: "Run all" }).click();
@@ -69,11 +67,6 @@ beforeAll(async () => {
 afterEach(async () => {
   await page.setViewportSize(desk);
   expect(faults).toEqual([]);
-});
-afterAll(async () => {
-  await browser?.close();
-  await server?.close();
-  course?.remove();
 });
 
 async function runOf(id: keyof typeof cells): Promise<Locator> {

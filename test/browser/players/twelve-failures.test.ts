@@ -3,27 +3,25 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { writeSite } from "../../../app/cli/site/write";
 import { Writer } from "../../../app/cli/terminal";
 import { failures, phone, twoTapsTellAll } from "../support/failure-page";
-import { launch } from "../support/harness";
 import { serveFolder, type StaticServer } from "../support/static-server";
 import { openMore } from "../support/player-parts";
+import { browser, useBrowser } from "../support/session";
 
 const root = join(import.meta.dirname, "../../..");
 const out = mkdtempSync(join(tmpdir(), "distlab-failures-"));
-let browser: Browser;
 let site: StaticServer;
 
+useBrowser();
 beforeAll(async () => {
   const paths = [join(root, "notebooks/famous-failures.ipynb")];
   await writeSite({ out, solutions: false, paths }, { root, cwd: root, out: new Writer({ write: () => true }, {}) });
-  [browser, site] = await Promise.all([launch(), serveFolder(out, "/some/course/")]);
+  site = await serveFolder(out, "/some/course/");
 }, 300_000);
 afterAll(async () => {
-  await browser?.close();
   await site?.close();
   rmSync(out, { recursive: true, maxRetries: 5 });
 });

@@ -1,7 +1,7 @@
 /** A reader takes hold of a run that a chapter shows, and sees what would have happened. */
 // @module-tag release
-import type { Browser, BrowserContext, Locator, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
+import type { Locator, Page } from "playwright-core";
+import { expect, test } from "vitest";
 import type { Data } from "../../../lib/model/data";
 import { sameData } from "../../../lib/model/data";
 import { playSchedule } from "../../../lib/seeds";
@@ -11,33 +11,13 @@ import type { SimulateOptions } from "../../../lib/sim";
 import { nextStep } from "../../../lib/what-if/by-hand";
 import { schedule } from "../../../solutions/15-raft-log/figure-eight";
 import figureEight from "../../exercises/15-raft-log/figure-eight.checks";
-import { copyOfTheCourse, type CourseFolder } from "../support/course";
-import { cellOf, launch, newContext, open, run, scrollTo, serve, type } from "../support/harness";
-import type { CourseServer } from "../support/place";
+import { copyOfTheCourse } from "../support/course";
+import { cellOf, open, run, scrollTo, type } from "../support/harness";
 import { chooseFromMenu, clickBeside, standingStill, openMore } from "../support/player-parts";
+import { context, server, useCourse, useNewReader } from "../support/session";
 
-let course: CourseFolder;
-let server: CourseServer;
-let browser: Browser;
-let context: BrowserContext;
-
-beforeAll(async () => {
-  course = copyOfTheCourse("committed");
-  [browser, server] = await Promise.all([launch(), serve(course, true)]);
-});
-afterAll(async () => {
-  await browser?.close();
-  await server?.close();
-  course?.remove();
-});
-beforeEach(async () => {
-  course.restore();
-  context = await newContext(browser, server);
-});
-afterEach(async () => {
-  await context.close();
-  await server.endKernels();
-});
+useCourse(() => copyOfTheCourse("committed"), { graded: true });
+useNewReader();
 
 /** Puts a player at the last step that begins no later than a time. */
 async function goToTime(player: Locator, ms: number): Promise<void> {

@@ -2,44 +2,30 @@
 // @module-tag release
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import type { Browser, BrowserContext, BrowserContextOptions, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import type { CourseFolder } from "../support/course";
+import type { BrowserContext, BrowserContextOptions, Page } from "playwright-core";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { fixtureCourse, startOwnNotebook } from "../support/fixture";
 import {
   cellOf,
   editorOf,
   ended,
-  launch,
   newContext,
   open,
   poll,
   outputOf,
   run,
   savedIs,
-  serve,
   textOf,
   type as typeInto,
 } from "../support/harness";
-import { keepsWork, type CourseServer } from "../support/place";
+import { keepsWork } from "../support/place";
+import { browser, course, server, useCourse } from "../support/session";
 
-let browser: Browser;
-let course: CourseFolder;
-let server: CourseServer;
 const contexts: BrowserContext[] = [];
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const chapter = "14-raft-election";
 
-beforeAll(async () => {
-  browser = await launch();
-  course = fixtureCourse();
-  server = await serve(course);
-});
-afterAll(async () => {
-  await browser.close();
-  await server.close();
-  course.remove();
-});
+useCourse(() => fixtureCourse());
 beforeEach(() => course.restore());
 afterEach(async () => {
   await Promise.all(contexts.splice(0).map((context) => context.close()));
@@ -72,25 +58,29 @@ describe("axe finds nothing", () => {
     expect(await complaints(await openIn(options, ""))).toEqual([]);
   });
 
-  test("in a chapter with outputs, an error and an exercise, light, dark and on a phone", async () => {
-    const page = await openIn({}, chapter);
-    await page.getByRole("button", { name: "Run all" }).click();
-    await ended(page, "last");
-    await cellOf(page, "chart").locator(".chart-place svg").waitFor();
-    await typeInto(page, "last", "throw new Error('for axe');");
-    await run(page, "last");
-    expect(await complaints(page)).toEqual([]);
-    if (!keepsWork) return;
-    await savedIs(page, "saved");
-    // Other browsers of the same reader: a site has her work only in the browser.
-    const storageState = await page.context().storageState({ indexedDB: true });
-    for (const options of [{ colorScheme: "dark" }, phone] as const) {
-      const again = await openIn({ ...options, storageState }, chapter);
-      await cellOf(again, "chart").locator(".chart-place svg").waitFor();
-      await outputOf(again, "last").getByText("for axe").first().waitFor();
-      expect(await complaints(again)).toEqual([]);
-    }
-  });
+  test(
+    "in a chapter with outputs, an error and an exercise, light, dark and on a phone",
+    { tags: "sample" },
+    async () => {
+      const page = await openIn({}, chapter);
+      await page.getByRole("button", { name: "Run all" }).click();
+      await ended(page, "last");
+      await cellOf(page, "chart").locator(".chart-place svg").waitFor();
+      await typeInto(page, "last", "throw new Error('for axe');");
+      await run(page, "last");
+      expect(await complaints(page)).toEqual([]);
+      if (!keepsWork) return;
+      await savedIs(page, "saved");
+      // Other browsers of the same reader: a site has her work only in the browser.
+      const storageState = await page.context().storageState({ indexedDB: true });
+      for (const options of [{ colorScheme: "dark" }, phone] as const) {
+        const again = await openIn({ ...options, storageState }, chapter);
+        await cellOf(again, "chart").locator(".chart-place svg").waitFor();
+        await outputOf(again, "last").getByText("for axe").first().waitFor();
+        expect(await complaints(again)).toEqual([]);
+      }
+    },
+  );
 
   test("in the key sheet and in a menu", async () => {
     const page = await openIn({}, chapter);

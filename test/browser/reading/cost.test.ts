@@ -1,18 +1,14 @@
 /** What the page costs: bytes, and nothing more after many edits and runs than after the first. */
 // @module-tag release
-import type { Browser, Page } from "playwright-core";
+import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { CourseFolder } from "../support/course";
 import { fixtureCourse } from "../support/fixture";
-import { cellOf, kernelIs, launch, newContext, poll, run, TestServer } from "../support/harness";
+import { cellOf, kernelIs, newContext, poll, run, TestServer } from "../support/harness";
 import { weightsAfter } from "../support/many-runs";
+import { browser, useBrowser } from "../support/session";
 
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
+useBrowser();
 
 /** Counts the bytes of the page's own files as they went over the wire, headers included. */
 async function countBytes(page: Page, server: TestServer): Promise<(of?: RegExp) => number> {

@@ -1,13 +1,13 @@
 /** A *Going deeper* section is folded to its question, and opens for whatever leads into it. */
 import { writeFileSync } from "node:fs";
-import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import type { Page } from "playwright-core";
+import { expect, test } from "vitest";
 import { withComputedFields } from "../../../app/notebook/main-path";
 import { formatNotebook } from "../../../app/notebook/nbformat";
 import { fromText } from "../../../app/notebook/text-form";
-import { copyOfTheCourse, type CourseFolder } from "../support/course";
-import { cellOf, launch, newContext, open, poll, serve } from "../support/harness";
-import type { CourseServer } from "../support/place";
+import { copyOfTheCourse } from "../support/course";
+import { cellOf, newContext, open, poll } from "../support/harness";
+import { browser, server, useCourse } from "../support/session";
 
 const id = "11-quorums";
 const paragraphs = "Replicas answer.\n\n".repeat(60);
@@ -31,20 +31,14 @@ ${paragraphs}
 
 ${paragraphs}`;
 
-let browser: Browser;
-let course: CourseFolder;
-let server: CourseServer;
-
-beforeAll(async () => {
-  course = copyOfTheCourse("committed", [id]);
-  writeFileSync(course.notebook(id), formatNotebook(withComputedFields(fromText(chapter))));
-  [browser, server] = await Promise.all([launch(), serve(course, true)]);
-});
-afterAll(async () => {
-  await browser?.close();
-  await server?.close();
-  course?.remove();
-});
+useCourse(
+  () => {
+    const folder = copyOfTheCourse("committed", [id]);
+    writeFileSync(folder.notebook(id), formatNotebook(withComputedFields(fromText(chapter))));
+    return folder;
+  },
+  { graded: true },
+);
 
 const isOpen = (page: Page): Promise<boolean> => cellOf(page, "inside").isVisible();
 

@@ -1,27 +1,19 @@
 /** Chapter 01 as a new reader meets it, at a person's pace: the first slider, predictions, the search, and a complaint. */
-import type { Browser, Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
-import { copyOfTheCourse, type CourseFolder } from "../support/course";
-import { cellOf, launch, newContext, open, poll, scrollTo, serve } from "../support/harness";
-import { keepsWork, type CourseServer } from "../support/place";
+import type { Locator, Page } from "playwright-core";
+import { beforeAll, expect, test } from "vitest";
+import { copyOfTheCourse } from "../support/course";
+import { cellOf, newContext, open, poll, scrollTo } from "../support/harness";
+import { keepsWork } from "../support/place";
 import { chooseFromMenu, momentOf } from "../support/player-parts";
+import { browser, server, useCourse } from "../support/session";
 
-let browser: Browser;
-let course: CourseFolder;
-let server: CourseServer;
 let page: Page;
 let faults: readonly string[];
 const hesitateMs = 300;
 
+useCourse(() => copyOfTheCourse("committed"), { graded: true });
 beforeAll(async () => {
-  course = copyOfTheCourse("committed");
-  [browser, server] = await Promise.all([launch(), serve(course, true)]);
   ({ page, faults } = await open(await newContext(browser, server), server, "01-why-distribute", "held back"));
-});
-afterAll(async () => {
-  await browser?.close();
-  await server?.close();
-  course?.remove();
 });
 
 const button = (within: Locator, name: string): Locator => within.getByRole("button", { name, exact: true });

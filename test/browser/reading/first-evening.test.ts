@@ -1,50 +1,17 @@
 /** What a new reader does in the first evening, at the pace of a person: types, hesitates, clicks twice, deletes by mistake. */
 // @module-tag release
-import type { Browser, BrowserContext, Locator, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import type { CourseFolder } from "../support/course";
+import type { Locator, Page } from "playwright-core";
+import { describe, expect, test } from "vitest";
 import { fixtureCourse, startOwnNotebook } from "../support/fixture";
-import {
-  cellOf,
-  chooseForCell,
-  ended,
-  launch,
-  newContext,
-  open,
-  outputOf,
-  poll,
-  run,
-  serve,
-  textOf,
-  type as typeInto,
-} from "../support/harness";
-import { keepsWork, type CourseServer } from "../support/place";
+import { cellOf, chooseForCell, ended, open, outputOf, poll, run, textOf, type as typeInto } from "../support/harness";
+import { keepsWork } from "../support/place";
+import { context, server, useCourse, useNewReader } from "../support/session";
 
-let browser: Browser;
-let course: CourseFolder;
-let server: CourseServer;
-let context: BrowserContext;
 const chapter = "14-raft-election";
 const exercise = "14-raft-election/request-vote";
 
-beforeAll(async () => {
-  browser = await launch();
-  course = fixtureCourse();
-  server = await serve(course);
-});
-afterAll(async () => {
-  await browser.close();
-  await server.close();
-  course.remove();
-});
-beforeEach(async () => {
-  course.restore();
-  context = await newContext(browser, server);
-});
-afterEach(async () => {
-  await context.close();
-  await server.endKernels();
-});
+useCourse(() => fixtureCourse());
+useNewReader();
 
 /** Long enough for a list of completions to open. */
 const hesitateMs = 300;

@@ -1,5 +1,4 @@
 /** The route "One evening" leads through its steps in one tab, and remembers how far the reader is. */
-// @module-tag release
 import type { Locator, Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
 import { eveningTour } from "../../../app/course/evening-tour";

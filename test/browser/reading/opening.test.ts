@@ -1,16 +1,14 @@
 /** A long chapter opens at once: what is far away is made soon after, and nothing moves when it is. */
 // @module-tag release
-import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import type { Page } from "playwright-core";
+import { expect, test } from "vitest";
 import { spaceTime } from "../../../lib/draw/space-time";
 import { election } from "../../library/draw/scenes";
-import { makeCourse, shown, type CourseFolder } from "../support/course";
-import { launch, newContext, open, poll, serve } from "../support/harness";
-import { keepsWork, type CourseServer } from "../support/place";
+import { makeCourse, shown } from "../support/course";
+import { newContext, open, poll } from "../support/harness";
+import { keepsWork } from "../support/place";
+import { browser, server, useCourse } from "../support/session";
 
-let browser: Browser;
-let course: CourseFolder;
-let server: CourseServer;
 const drawing = spaceTime(election()).toMimeBundle();
 const long = `const orders = [${Array.from({ length: 40 }, (_, index) => `"order ${index}"`).join(", ")}];`;
 const cells = Array.from({ length: 40 }, (_, index) => ({
@@ -29,16 +27,7 @@ const asked = [
   { id: "answer", type: "markdown" as const, source: "The hidden result" },
 ];
 
-beforeAll(async () => {
-  browser = await launch();
-  course = makeCourse([{ id: "01-a-long-chapter", cells: [...cells, ...asked] }], {});
-  server = await serve(course);
-});
-afterAll(async () => {
-  await browser.close();
-  await server.close();
-  course.remove();
-});
+useCourse(() => makeCourse([{ id: "01-a-long-chapter", cells: [...cells, ...asked] }], {}));
 
 const heightOf = "Math.round(document.querySelector('.cells').getBoundingClientRect().height)";
 

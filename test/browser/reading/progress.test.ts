@@ -1,9 +1,10 @@
 /** What is earned is seen at once; one comes back to where one was; predictions are settled, and listed. */
-import type { Browser, BrowserContext, Locator, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
-import { makeCourse, shown, type CellSource, type CourseFolder } from "../support/course";
-import { cellOf, launch, newContext, open, poll, serve } from "../support/harness";
-import { keepsWork, hasServer, type CourseServer } from "../support/place";
+import type { BrowserContext, Locator, Page } from "playwright-core";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { makeCourse, shown, type CellSource } from "../support/course";
+import { cellOf, newContext, open, poll } from "../support/harness";
+import { keepsWork, hasServer } from "../support/place";
+import { browser, server, useCourse } from "../support/session";
 
 const chapter = "05-two-generals";
 const exercise = `${chapter}/idempotent-receiver`;
@@ -35,13 +36,9 @@ const section = (title: string): CellSource => ({
   source: `## ${title}`,
 });
 
-let browser: Browser;
-let course: CourseFolder;
-let server: CourseServer;
 const contexts: BrowserContext[] = [];
 
-beforeAll(async () => {
-  browser = await launch();
+useCourse(() => {
   const cells = [
     { id: "title", type: "markdown" as const, source: "# Two generals" },
     section("Messengers"),
@@ -61,13 +58,7 @@ beforeAll(async () => {
     exercises: [{ id: exercise, title: "Pay once", points: 4 }],
   };
   const next = { id: "06-failure-detection", distlab: { id: "06-failure-detection" }, cells: [ran("only")] };
-  course = makeCourse([{ id: chapter, distlab, cells }, next], {});
-  server = await serve(course);
-});
-afterAll(async () => {
-  await browser.close();
-  await server.close();
-  course.remove();
+  return makeCourse([{ id: chapter, distlab, cells }, next], {});
 });
 let context: BrowserContext;
 beforeEach(async () => {

@@ -1,48 +1,15 @@
 /** Readers who print, translate, write with an input method or on another keyboard, listen, or have turned scripts off. */
 // @module-tag release
-import type { Browser, BrowserContext, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import type { CourseFolder } from "../support/course";
+import type { Page } from "playwright-core";
+import { describe, expect, test } from "vitest";
 import { fixtureCourse } from "../support/fixture";
-import {
-  cellOf,
-  editorOf,
-  ended,
-  launch,
-  newContext,
-  open,
-  poll,
-  run,
-  savedIs,
-  serve,
-  type as typeInto,
-} from "../support/harness";
-import type { CourseServer } from "../support/place";
+import { cellOf, editorOf, ended, newContext, open, poll, run, savedIs, type as typeInto } from "../support/harness";
+import { browser, context, server, useCourse, useNewReader } from "../support/session";
 
-let browser: Browser;
-let course: CourseFolder;
-let server: CourseServer;
-let context: BrowserContext;
 const chapter = "14-raft-election";
 
-beforeAll(async () => {
-  browser = await launch();
-  course = fixtureCourse();
-  server = await serve(course);
-});
-afterAll(async () => {
-  await browser.close();
-  await server.close();
-  course.remove();
-});
-beforeEach(async () => {
-  course.restore();
-  context = await newContext(browser, server);
-});
-afterEach(async () => {
-  await context.close();
-  await server.endKernels();
-});
+useCourse(() => fixtureCourse());
+useNewReader();
 
 describe("on paper", () => {
   /** What would stand on each page above the text, and what only a screen can use. */

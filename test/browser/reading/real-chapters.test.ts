@@ -1,36 +1,15 @@
 /** The course's own chapters in a real browser, run from cleared outputs. */
 // @module-tag release
-import type { Browser, BrowserContext } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { copyOfTheCourse, type CourseFolder } from "../support/course";
-import { cellOf, editorOf, launch, newContext, open, poll, run, savedIs, serve, textOf } from "../support/harness";
-import { keepsWork, type CourseServer } from "../support/place";
+import { describe, expect, test } from "vitest";
+import { copyOfTheCourse } from "../support/course";
+import { cellOf, editorOf, open, poll, run, savedIs, textOf } from "../support/harness";
+import { keepsWork } from "../support/place";
 import { touchPlayer } from "../support/player-parts";
 import { runsWhole } from "../support/run-all";
+import { context, server, useCourse, useNewReader } from "../support/session";
 
-let browser: Browser;
-let course: CourseFolder;
-let server: CourseServer;
-let context: BrowserContext;
-
-beforeAll(async () => {
-  browser = await launch();
-  course = copyOfTheCourse("cleared", ["05-two-generals", election]);
-  server = await serve(course);
-});
-afterAll(async () => {
-  await browser.close();
-  await server.close();
-  course.remove();
-});
-beforeEach(async () => {
-  course.restore();
-  context = await newContext(browser, server);
-});
-afterEach(async () => {
-  await context.close();
-  await server.endKernels();
-});
+useCourse(() => copyOfTheCourse("cleared", ["05-two-generals", election]));
+useNewReader();
 
 const election = "14-raft-election";
 

@@ -2,34 +2,29 @@
 // @module-tag release
 import { readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import type { Browser, BrowserContext, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
-import { makeCourse, type CourseFolder } from "../support/course";
+import type { BrowserContext, Page } from "playwright-core";
+import { afterEach, expect, test } from "vitest";
+import { makeCourse } from "../support/course";
 import {
   cellOf,
   chooseForCell,
-  launch,
   newContext,
   open,
   outputOf,
   poll,
   run,
   savedIs,
-  serve,
   textOf,
   type as typeInto,
 } from "../support/harness";
-import { hasServer, keepsWork, type CourseServer } from "../support/place";
+import { hasServer, keepsWork } from "../support/place";
+import { browser, course, server, useCourse } from "../support/session";
 
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const chapter = "05-two-generals";
-let browser: Browser;
-let course: CourseFolder;
-let server: CourseServer;
 const contexts: BrowserContext[] = [];
 
-beforeAll(async () => {
-  browser = await launch();
+useCourse(() => {
   const long = "Some words of a story.\n\n".repeat(60);
   const text = (id: string, source: string) => ({ id, type: "markdown" as const, source });
   const cells = [
@@ -40,13 +35,7 @@ beforeAll(async () => {
     { id: "second", source: "const second = 2;" },
     { id: "third", source: "console.log(3);", outputs: [{ output_type: "stream", name: "stdout", text: "3\n" }] },
   ];
-  course = makeCourse([{ id: chapter, distlab: { id: chapter, title: "Two generals" }, cells }], {});
-  server = await serve(course);
-});
-afterAll(async () => {
-  await browser.close();
-  await server.close();
-  course.remove();
+  return makeCourse([{ id: chapter, distlab: { id: chapter, title: "Two generals" }, cells }], {});
 });
 afterEach(async () => {
   await Promise.all(contexts.splice(0).map((context) => context.close()));

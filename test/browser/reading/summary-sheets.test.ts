@@ -1,5 +1,4 @@
 /** The page of all summaries prints one sheet for each chapter, on A4 and on Letter paper. */
-// @module-tag release
 import { expect, onTestFinished, test } from "vitest";
 import { chaptersOfTheCourse, copyOfTheCourse } from "../support/course";
 import { launch, newContext, open, poll, serve } from "../support/harness";

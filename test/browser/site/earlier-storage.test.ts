@@ -3,11 +3,11 @@
  * chapter and of an answer, and from version 2 on the note that `a` was changed from 1 to 5 and run, but `b` was not.
  */
 import { readFileSync } from "node:fs";
-import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { makeCourse, type CourseFolder } from "../support/course";
 import { stub } from "../support/fixture";
-import { cellOf, launch, newContext, open, poll, run, savedIs, TestServer } from "../support/harness";
+import { cellOf, newContext, open, poll, run, savedIs, TestServer } from "../support/harness";
+import { browser, useBrowser } from "../support/session";
 
 const exercise = "14-raft-election/request-vote";
 const printed = (text: string) => [{ output_type: "stream", name: "stdout", text }];
@@ -22,17 +22,16 @@ const kept = {
 };
 const asking = { id: "14-raft-election", cells: [{ id: "exercise", source: `await check("${exercise}");` }] };
 
-let browser: Browser;
 let course: CourseFolder;
 let server: TestServer;
 
+useBrowser();
 beforeAll(async () => {
   course = makeCourse([kept, asking], { [exercise]: stub });
   server = new TestServer(course);
-  [browser] = await Promise.all([launch(), server.start()]);
+  await server.start();
 });
 afterAll(async () => {
-  await browser.close();
   await server.close();
   course.remove();
 });

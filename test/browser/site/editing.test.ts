@@ -1,22 +1,21 @@
 /** Editing on a site: the caret stays visible, and nothing is lost or moves while the page waits. */
 // @module-tag release
 import { readFileSync } from "node:fs";
-import type { Browser, BrowserContextOptions, Page } from "playwright-core";
+import type { BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { launch, open, poll } from "../support/harness";
+import { open, poll } from "../support/harness";
 import { sharedSite } from "../support/shared-site";
 import { serveFolder, type StaticServer } from "../support/static-server";
+import { browser, useBrowser } from "../support/session";
 
 const chapter = "05-two-generals";
 const id = `${chapter}/idempotent-receiver`;
-let browser: Browser;
 let server: StaticServer;
+useBrowser();
 beforeAll(async () => {
   server = await serveFolder(await sharedSite(), "/some/course/");
-  browser = await launch();
 });
 afterAll(async () => {
-  await browser?.close();
   await server?.close();
 });
 

@@ -3,21 +3,20 @@
  * what the reader can do.
  */
 // @module-tag release
-import type { Browser, Page } from "playwright-core";
+import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { cellOf, launch, type as typeInto } from "../support/harness";
+import { cellOf, type as typeInto } from "../support/harness";
 import { sharedSite } from "../support/shared-site";
 import { serveFolder, type StaticServer } from "../support/static-server";
+import { browser, useBrowser } from "../support/session";
 
-let browser: Browser;
 let server: StaticServer;
 
+useBrowser();
 beforeAll(async () => {
   server = await serveFolder(await sharedSite(), "/course/");
-  browser = await launch();
 });
 afterAll(async () => {
-  await browser?.close();
   await server?.close();
 });
 

@@ -1,20 +1,12 @@
 /** A class opens the course in the same minute, over a line of 10 Mbit/s; then the server goes away. */
 // @module-tag release
-import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { visitTogether } from "../support/first-visits";
-import { launch } from "../support/harness";
 import { sharedSite } from "../support/shared-site";
 import { tenMegabits } from "../support/static-server";
+import { browser, useBrowser } from "../support/session";
 
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(async () => {
-  await browser?.close();
-});
+useBrowser();
 
 test("thirty readers have a first result within a minute, and go on without the server", async () => {
   const together = { readers: 30, line: tenMegabits };

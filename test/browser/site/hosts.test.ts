@@ -2,20 +2,17 @@
 // @module-tag release
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Browser, BrowserContext, Page } from "playwright-core";
+import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { cellOf, launch, outputOf, run, type as typeInto } from "../support/harness";
+import { cellOf, outputOf, run, type as typeInto } from "../support/harness";
 import { sharedSite } from "../support/shared-site";
 import { serveFolder, type StaticServer } from "../support/static-server";
+import { browser, useBrowser } from "../support/session";
 
-let browser: Browser;
 let context: BrowserContext;
 let page: Page;
 
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser?.close());
+useBrowser();
 beforeEach(async () => {
   context = await browser.newContext({ viewport: { width: 1280, height: 900 } });
   page = await context.newPage();

@@ -1,22 +1,21 @@
 /** On a site, what a reader writes is in the browser only: the page says when it is not saved, and when it will be deleted. */
-import type { Browser, BrowserContext, BrowserContextOptions, Page } from "playwright-core";
+import type { BrowserContext, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { launch, poll } from "../support/harness";
+import { poll } from "../support/harness";
 import { sharedSite } from "../support/shared-site";
 import { serveFolder, type StaticServer } from "../support/static-server";
+import { browser, useBrowser } from "../support/session";
 
 const id = "05-two-generals/idempotent-receiver";
 /** Where pictures go, when they are wanted. */
 const pictures = process.env["PICTURES"];
 
-let browser: Browser;
 let server: StaticServer;
+useBrowser();
 beforeAll(async () => {
   server = await serveFolder(await sharedSite(), "/some/course/");
-  browser = await launch();
 });
 afterAll(async () => {
-  await browser?.close();
   await server?.close();
 });
 

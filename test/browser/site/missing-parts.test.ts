@@ -5,12 +5,11 @@
 // @module-tag release
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Browser, BrowserContext, Page, Route } from "playwright-core";
+import type { BrowserContext, Page, Route } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import {
   cellOf,
   editorOf,
-  launch,
   openDeeperSections,
   outputOf,
   poll,
@@ -20,18 +19,17 @@ import {
 } from "../support/harness";
 import { sharedSite } from "../support/shared-site";
 import { serveFolder, type StaticServer } from "../support/static-server";
+import { browser, useBrowser } from "../support/session";
 
-let browser: Browser;
 let server: StaticServer;
 let context: BrowserContext;
 let page: Page;
 
+useBrowser();
 beforeAll(async () => {
   server = await serveFolder(await sharedSite(), "/course/");
-  browser = await launch();
 });
 afterAll(async () => {
-  await browser?.close();
   await server?.close();
 });
 beforeEach(async () => {

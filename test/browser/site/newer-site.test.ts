@@ -4,11 +4,12 @@ import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Browser, BrowserContext, Page } from "playwright-core";
+import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
-import { cellOf, launch, outputOf, poll, run, savedIs, textOf, type as typeInto } from "../support/harness";
+import { cellOf, outputOf, poll, run, savedIs, textOf, type as typeInto } from "../support/harness";
 import { sharedSite } from "../support/shared-site";
 import { serveFolder, type StaticServer } from "../support/static-server";
+import { browser, useBrowser } from "../support/session";
 
 const repository = join(import.meta.dirname, "../../..");
 const folder = mkdtempSync(join(tmpdir(), "distlab-newer-"));
@@ -48,19 +49,17 @@ function makeNewerCourse(): void {
   rewrite("app/kernel/runtime/cell-runner.ts", "a browser cannot run shell commands", "no browser runs shell commands");
 }
 
-let browser: Browser;
 let server: StaticServer;
 let context: BrowserContext;
 
+useBrowser();
 beforeAll(async () => {
   makeNewerCourse();
   const command = join(newerCourse, "app/bin/distlab.mjs");
   execFileSync(process.execPath, [command, "site", "--out", newer, "05", "06"]);
   older = await sharedSite();
-  browser = await launch();
 }, 900_000);
 afterAll(async () => {
-  await browser?.close();
   rmSync(folder, { recursive: true });
 });
 beforeEach(async () => {

@@ -5,39 +5,27 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { Browser, BrowserContext, Page } from "playwright-core";
+import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
-import {
-  cellOf,
-  editorOf,
-  ended,
-  launch,
-  outputOf,
-  poll,
-  run,
-  savedIs,
-  textOf,
-  type as typeInto,
-} from "../support/harness";
+import { cellOf, editorOf, ended, outputOf, poll, run, savedIs, textOf, type as typeInto } from "../support/harness";
+import { browser, useBrowser } from "../support/session";
 
 const repository = join(import.meta.dirname, "../../..");
 const parent = mkdtempSync(join(tmpdir(), "distlab-file-"));
 const folder = join(parent, "Über uns");
 const file = join(folder, "05-two-generals.html");
 
-let browser: Browser;
 let context: BrowserContext;
 let page: Page;
 let asked: string[];
 let faults: string[];
 
+useBrowser();
 beforeAll(async () => {
   mkdirSync(folder);
   execFileSync(process.execPath, [join(repository, "app/bin/distlab.mjs"), "site", "--one-file", "5", "--out", folder]);
-  browser = await launch();
 }, 300_000);
 afterAll(async () => {
-  await browser?.close();
   rmSync(parent, { recursive: true });
 });
 beforeEach(async () => {

@@ -1,13 +1,12 @@
 /**
- * What a reader can do in the page, once each on a site of static files. `npm run test:full` runs more of the page's tests
+ * What a reader can do in the page, once each on a site of static files. test/browser/hosting/ runs more of the page's tests
  * there, too.
  */
-import type { Browser, BrowserContext } from "playwright-core";
+import type { BrowserContext } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 import {
   cellOf,
   editorOf,
-  launch,
   newContext,
   open,
   outputOf,
@@ -20,19 +19,18 @@ import {
 } from "../support/harness";
 import { sharedSite } from "../support/shared-site";
 import { serveFolder, type StaticServer } from "../support/static-server";
+import { browser, useBrowser } from "../support/session";
 
-let browser: Browser;
 let files: StaticServer;
 let context: BrowserContext;
 const site = { origin: "", enter: async () => {} };
 
+useBrowser();
 beforeAll(async () => {
   files = await serveFolder(await sharedSite(), "/some/course/");
   site.origin = files.address.replace(/\/$/, "");
-  browser = await launch();
 });
 afterAll(async () => {
-  await browser?.close();
   await files?.close();
 });
 beforeEach(async () => {

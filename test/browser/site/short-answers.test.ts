@@ -2,15 +2,16 @@
 // @module-tag release
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Browser, BrowserContext } from "playwright-core";
+import type { BrowserContext } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { compareOutputs } from "../../../app/notebook/compare";
 import { parseNotebook } from "../../../app/notebook/nbformat";
 import { copyOfTheCourse, shortAnswers, type CourseFolder } from "../support/course";
-import { cellOf, launch, newContext, open, outputOf, poll, savedIs, serve } from "../support/harness";
+import { cellOf, newContext, open, outputOf, poll, savedIs, serve } from "../support/harness";
 import type { CourseServer } from "../support/place";
 import { runsWhole } from "../support/run-all";
 import { SiteServer } from "../support/site-server";
+import { browser, useBrowser } from "../support/session";
 
 const phone = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
 const committed = (id: string) =>
@@ -18,15 +19,11 @@ const committed = (id: string) =>
 const aboutOf = (id: string) =>
   committed(id).metadata["distlab"] as { title: string; description: string; asked: string[] };
 
-let browser: Browser;
 let course: CourseFolder;
 let server: CourseServer;
 let context: BrowserContext;
 
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser?.close());
+useBrowser();
 
 async function closeCourse(): Promise<void> {
   await context?.close();

@@ -3,27 +3,26 @@
 import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Browser, BrowserContext, Page } from "playwright-core";
+import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 import { deadLinks } from "../support/dead-links";
-import { launch, outputOf, poll, run, savedIs, textOf, type as typeInto } from "../support/harness";
+import { outputOf, poll, run, savedIs, textOf, type as typeInto } from "../support/harness";
 import { sharedSite } from "../support/shared-site";
 import { serveFolder, type StaticServer } from "../support/static-server";
+import { browser, useBrowser } from "../support/session";
 
 const folder = mkdtempSync(join(tmpdir(), "distlab-places-"));
 
-let browser: Browser;
 let server: StaticServer;
 let context: BrowserContext;
 
+useBrowser();
 beforeAll(async () => {
   const site = await sharedSite();
   for (const name of ["one", "other"]) cpSync(site, join(folder, name), { recursive: true });
   server = await serveFolder(folder, "/");
-  browser = await launch();
 });
 afterAll(async () => {
-  await browser?.close();
   await server?.close();
   rmSync(folder, { recursive: true });
 });

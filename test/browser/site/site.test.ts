@@ -4,14 +4,13 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
-import type { Browser, BrowserContext, Page } from "playwright-core";
+import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 import { visitTogether } from "../support/first-visits";
 import {
   cellOf,
   editorOf,
   ended,
-  launch,
   outputOf,
   poll,
   run,
@@ -22,6 +21,7 @@ import {
 } from "../support/harness";
 import { sharedSite } from "../support/shared-site";
 import { serveFolder, type StaticServer } from "../support/static-server";
+import { browser, useBrowser } from "../support/session";
 
 const repository = fileURLToPath(new URL("../../..", import.meta.url));
 const id = "05-two-generals/idempotent-receiver";
@@ -30,18 +30,16 @@ const id = "05-two-generals/idempotent-receiver";
 const pictures = process.env["PICTURES"];
 
 let folder: string;
-let browser: Browser;
 let server: StaticServer;
 let context: BrowserContext;
 let asked: string[];
 
+useBrowser();
 beforeAll(async () => {
   folder = await sharedSite();
   server = await serveFolder(folder, "/some/course/");
-  browser = await launch();
 });
 afterAll(async () => {
-  await browser?.close();
   await server?.close();
 });
 beforeEach(async () => {
@@ -81,7 +79,7 @@ test("without scripts, the first page leads to the chapters", async () => {
   await bare.close();
 });
 
-test("a chapter can be read after 200 kB, before the page's scripts are asked for", async () => {
+test("a chapter can be read after 200 kB, before the page's scripts are asked for", { tags: "sample" }, async () => {
   const page = await context.newPage();
   await page.goto(`${server.address}05-two-generals.html`);
   await page.locator("html[data-live]").waitFor();
@@ -133,7 +131,7 @@ test("an endless cell can be stopped, and the next one runs again what it needs"
   expect(await outputOf(page, "two-bobs").textContent()).toContain("10 Bob");
 });
 
-test("an exercise is checked, with the points that the terminal gives", async () => {
+test("an exercise is checked, with the points that the terminal gives", { tags: "sample" }, async () => {
   const page = await openChapter("05-two-generals");
   const exercise = page.locator(`[data-exercise="${id}"]`);
   await exercise.locator(".cm-content").first().click();
@@ -152,7 +150,7 @@ test("readers share a line, the server goes away, and a reader goes on with the 
   expect(edited).toContain("42");
 });
 
-test("after a visit the course opens and runs without a connection", async () => {
+test("after a visit the course opens and runs without a connection", { tags: "sample" }, async () => {
   const page = await openChapter("05-two-generals");
   // The last file that is kept for the next visit.
   const last = "06-failure-detection-cells";

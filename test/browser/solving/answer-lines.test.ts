@@ -2,15 +2,16 @@
 // @module-tag release
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import type { Browser, Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import type { Locator, Page } from "playwright-core";
+import { beforeAll, expect, test } from "vitest";
 import type { TraceEvent } from "../../../lib/trace/trace";
 import { firstFailure, markedIn } from "../support/answer-lines";
 import { grading, root } from "../support/both-places";
 import { copyOfTheCourse } from "../support/course";
-import { launch, newContext, open, poll, serve } from "../support/harness";
+import { newContext, open, poll, serve } from "../support/harness";
 import { sharedSite } from "../support/shared-site";
 import { serveFolder } from "../support/static-server";
+import { browser, useBrowser } from "../support/session";
 
 const id = "05-two-generals/idempotent-receiver";
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
@@ -60,13 +61,11 @@ function inRun(only: string): ReadonlyMap<number, number[]> {
   return new Map(plainCount(requests).map((lines, at) => [requests[at]!.event, lines]));
 }
 
-let browser: Browser;
 let siteFolder: string;
+useBrowser();
 beforeAll(async () => {
   siteFolder = await sharedSite();
-  browser = await launch();
 });
-afterAll(() => browser?.close());
 
 async function picture(place: Locator, name: string): Promise<void> {
   const folder = process.env["PICTURES"];

@@ -1,38 +1,18 @@
 /** The file beside the chapter: an exercise's answer edited, saved, reset and taken back in the page. */
 import { writeFileSync } from "node:fs";
-import type { Browser, BrowserContext, Locator, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import type { CourseFolder } from "../support/course";
+import type { Locator, Page } from "playwright-core";
+import { describe, expect, test } from "vitest";
 import { fixtureCourse, stub } from "../support/fixture";
-import { cellOf, ended, launch, newContext, open, poll, outputOf, serve, type TestServer } from "../support/harness";
-import { keepsWork, hasServer, type CourseServer } from "../support/place";
+import { cellOf, ended, open, poll, outputOf, type TestServer } from "../support/harness";
+import { keepsWork, hasServer } from "../support/place";
+import { context, course, server, useCourse, useNewReader } from "../support/session";
 
-let browser: Browser;
-let course: CourseFolder;
-let server: CourseServer;
-let context: BrowserContext;
 const chapter = "14-raft-election";
 const id = "14-raft-election/request-vote";
 const answer = "export const requestVote = (term: number, currentTerm: number) => term >= currentTerm;\n";
 
-beforeAll(async () => {
-  browser = await launch();
-  course = fixtureCourse();
-  server = await serve(course);
-});
-afterAll(async () => {
-  await browser.close();
-  await server.close();
-  course.remove();
-});
-beforeEach(async () => {
-  course.restore();
-  context = await newContext(browser, server);
-});
-afterEach(async () => {
-  await context.close();
-  await server.endKernels();
-});
+useCourse(() => fixtureCourse());
+useNewReader();
 
 const exerciseOf = (page: Page): Locator => page.locator(`[data-exercise="${id}"]`);
 const file = async (): Promise<string> =>

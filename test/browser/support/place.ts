@@ -1,4 +1,4 @@
-/** Who serves the course to the tests of the page: `npm test:browser` takes the course's server, `npm run test:full` the others, too. */
+/** Who serves the course to the tests of the page: the course's server, except in test/browser/hosting/. */
 import type { BrowserContext } from "playwright-core";
 
 /** A course that is served. */

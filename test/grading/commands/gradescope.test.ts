@@ -1,5 +1,4 @@
 /** The grader for Gradescope, in the folders that its documentation describes, where namespaces are forbidden. */
-// @module-tag release
 import { spawn, spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, readlinkSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,5 +1,4 @@
 /** Assignments for nbgrader carry its metadata, and score right under the course's kernel. */
-// @module-tag release
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

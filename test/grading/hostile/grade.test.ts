@@ -3,4 +3,6 @@
 import { hostileAnswers } from "./answers";
 import { testHostileAnswers } from "./test-answers";
 
-testHostileAnswers("under grade", hostileAnswers);
+const sample = ["lists without end", "an endless loop", "a flood of output", "buffers without end"];
+
+testHostileAnswers("under grade", hostileAnswers, sample);

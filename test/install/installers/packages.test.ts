@@ -4,12 +4,12 @@ import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync } from "nod
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { chapterCount } from "../packages/installed";
-import { expectProgramRuns, pack, repository, run, temporaryFolder } from "../packages/support";
+import { expectProgramRuns, pack, packedCourse, repository, run, temporaryFolder } from "../packages/support";
 
 const packed = temporaryFolder();
 let tarball = "";
-beforeAll(() => {
-  tarball = pack(repository, packed);
+beforeAll(async () => {
+  tarball = await packedCourse(packed);
 });
 
 const chapters = (text: string): number =>

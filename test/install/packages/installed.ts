@@ -2,7 +2,17 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
-import { expectProgramRuns, later, pack, repository, run, snapshot, solve, start, temporaryFolder } from "./support";
+import {
+  expectProgramRuns,
+  later,
+  packedCourse,
+  repository,
+  run,
+  snapshot,
+  solve,
+  start,
+  temporaryFolder,
+} from "./support";
 
 const chapter = "05-two-generals";
 const exercise = `${chapter}/idempotent-receiver`;
@@ -57,8 +67,8 @@ export function installed(manager: Manager): () => Installed {
   const course = join(folder, "node_modules/distlab-course");
   let tarball = "";
   let fresh: readonly string[] = [];
-  beforeAll(() => {
-    tarball = pack(repository, packed);
+  beforeAll(async () => {
+    tarball = await packedCourse(packed);
     install(folder, tarball);
     fresh = snapshot(course);
   });

@@ -42,7 +42,7 @@ beforeAll(() => {
   run(project, "npm", "install", "--no-audit", "--no-fund", tarball);
 });
 
-test("it takes at most 10 MB, and brings one other package", () => {
+test("it takes at most 10 MB, and brings one other package", { tags: "sample" }, () => {
   const packages = join(project, "node_modules");
   const files = readdirSync(packages, { recursive: true, encoding: "utf8" }).map((file) =>
     statSync(join(packages, file)),
@@ -51,7 +51,7 @@ test("it takes at most 10 MB, and brings one other package", () => {
   expect(readdirSync(packages).filter((name) => !name.startsWith("."))).toEqual(["distlab", "seedrandom"]);
 });
 
-test("a program with simulate and explore runs in Node", () => {
+test("a program with simulate and explore runs in Node", { tags: "sample" }, () => {
   expect(node("program.mjs", program)).toBe(expected);
 });
 

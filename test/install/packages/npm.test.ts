@@ -1,5 +1,4 @@
 /** The course as a package that npm installs, and installs again. */
-// @module-tag release
 import { installed, npm, testCommands, testUpdate } from "./installed";
 
 const there = installed(npm);

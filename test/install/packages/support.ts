@@ -6,6 +6,7 @@ import { writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, expect, onTestFinished } from "vitest";
+import { writtenOnce } from "../../browser/support/shared-site";
 
 export const repository = join(import.meta.dirname, "../../..");
 
@@ -35,6 +36,16 @@ export function pack(folder: string, into: string, ...options: string[]): string
   const told = run(folder, "npm", "pack", "--json", "--pack-destination", into, ...options);
   const [{ filename }] = JSON.parse(told.slice(told.indexOf("["))) as [{ filename: string }];
   return join(into, filename);
+}
+
+/** The course's tarball, packed once in a run of the tests. @returns the path of its copy in `into` */
+export async function packedCourse(into: string): Promise<string> {
+  const shared = await writtenOnce("tarball", async (folder) => {
+    mkdirSync(folder, { recursive: true });
+    pack(repository, folder);
+  });
+  cpSync(shared, into, { recursive: true });
+  return join(into, readdirSync(shared)[0]!);
 }
 
 /** A later version of a packed course: the chapter's first text and the stub of an exercise have changed. */

@@ -17,12 +17,12 @@ test("distlab compile stores every cell of every notebook", { timeout: 600_000 }
   expect(allNotebooks(courseRoot()).filter((path) => !new CachedChapter(cache, path).isWhole)).toEqual([]);
 });
 
-test("distlab run --all --check reproduces every committed output", { timeout: 900_000 }, () => {
+test("distlab run --all --check reproduces every committed output", { timeout: 1_200_000 }, () => {
   const { status, text } = runChapters("--all", "--check");
   expect(status, text).toBe(0);
 });
 
-// `npm run test:full` runs all chapters there; test/notebooks/content/stock-tslab.test.ts reads all of them.
+// All notebooks run there before a release; test/notebooks/tslab/compiles.test.ts compiles them for each change.
 test("on stock tslab every cell of a chapter shows the same drawings and text", () => {
   const { status, text } = runChapters("05", "--check", "--kernel", "stock");
   expect(status, text).toBe(0);

@@ -1,6 +1,8 @@
 /** Every edit that a text invites gives the result that the text promises. */
 // @module-tag release
 import { test } from "vitest";
+import { sampledIf } from "../../support/sample";
 import { editedNotebooks, makeEdits } from "../edits";
 
-test.concurrent.each(editedNotebooks)("%s", makeEdits);
+for (const name of editedNotebooks)
+  test.concurrent(name, sampledIf(/^(?:05-|q-canary)/.test(name)), () => makeEdits(name));

@@ -11,6 +11,7 @@ import { courseMetadataOf, type Json } from "../../../app/notebook/json";
 import { parseNotebook, type Notebook } from "../../../app/notebook/nbformat";
 import { cellOutputText } from "../../../app/notebook/output-text";
 import { tagsOf } from "../../../app/notebook/run";
+import { sampledIf } from "../../support/sample";
 
 const folder = join(import.meta.dirname, "../../../notebooks");
 const chapters = readdirSync(folder).filter((name) => isNumberedChapter(name) && name.endsWith(".ipynb"));
@@ -37,9 +38,10 @@ async function expectStoredOutputs(name: string, only: (cells: Notebook["cells"]
 
 const isExercise = (cell: Notebook["cells"][number]): boolean => "exercise" in courseMetadataOf(cell);
 
-test.concurrent.each(chapters)("%s: the main path", (name) =>
-  expectStoredOutputs(name, (cells) => cells.filter((cell) => !isExercise(cell))),
-);
+for (const name of chapters)
+  test.concurrent(`${name}: the main path`, sampledIf(name.startsWith("10-")), () =>
+    expectStoredOutputs(name, (cells) => cells.filter((cell) => !isExercise(cell))),
+  );
 
 test("11-quorums.ipynb: the last exercise of the path is the first cell of a kernel", () =>
   expectStoredOutputs("11-quorums.ipynb", (cells) => [cells.findLast(isExercise)!]));

@@ -8,6 +8,7 @@ import { Compiler } from "../../../app/kernel/compiler/compiler";
 import { nodeCompilerDependencies } from "../../../app/kernel/compiler/tslab";
 import { emptyKernelValues, planOf } from "../../../app/notebook/dependencies/analysis";
 import { chaptersOfTheCourse } from "../../browser/support/course";
+import { sampledIf } from "../../support/sample";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 const compiler = new Compiler(root, nodeCompilerDependencies());
@@ -29,16 +30,17 @@ function declarationsAfter(codes: readonly string[], known: Map<string, string>)
   return "";
 }
 
-test.each(chaptersOfTheCourse())("%s", (chapter) => {
-  const notebook = parseNotebook(readFileSync(`${root}/notebooks/${chapter}.ipynb`, "utf8"));
-  const cells = notebook.cells.flatMap((cell) =>
-    cell.cell_type === "code" ? [{ id: String(cell["id"]), source: String(cell.source) }] : [],
-  );
-  const known = new Map<string, string>();
-  const faults = cells.map(({ id }) => {
-    const plan = planOf(cells, emptyKernelValues, [id]);
-    const needed = cells.filter((cell) => plan.cells.includes(cell.id));
-    return declarationsAfter([plan.imports, ...needed.map(({ source }) => source)], known);
+for (const chapter of chaptersOfTheCourse())
+  test(chapter, sampledIf(chapter.startsWith("10-")), () => {
+    const notebook = parseNotebook(readFileSync(`${root}/notebooks/${chapter}.ipynb`, "utf8"));
+    const cells = notebook.cells.flatMap((cell) =>
+      cell.cell_type === "code" ? [{ id: String(cell["id"]), source: String(cell.source) }] : [],
+    );
+    const known = new Map<string, string>();
+    const faults = cells.map(({ id }) => {
+      const plan = planOf(cells, emptyKernelValues, [id]);
+      const needed = cells.filter((cell) => plan.cells.includes(cell.id));
+      return declarationsAfter([plan.imports, ...needed.map(({ source }) => source)], known);
+    });
+    expect(faults.filter((fault) => fault !== "")).toEqual([]);
   });
-  expect(faults.filter((fault) => fault !== "")).toEqual([]);
-});

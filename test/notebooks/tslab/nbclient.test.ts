@@ -35,7 +35,7 @@ test("Jupyter lists the kernel under the name that notebooks ask for", async () 
 });
 
 describe("nbclient", () => {
-  test("executes a notebook from any folder, and gets every kind of output", async () => {
+  test("executes a notebook from any folder, and gets every kind of output", { tags: "sample" }, async () => {
     const path = jupyter.write(
       "outputs.ipynb",
       'import * as distlab from "distlab";\nconst loaded = typeof distlab;',

@@ -9,6 +9,7 @@ import { test } from "vitest";
 import { readNotebook } from "../../../app/notebook/notebook";
 import { summaryCellsOf } from "../../../app/notebook/summary";
 import { declaresCheck, faultsOf, recordOf, runDeclaredChecks } from "../content/declared-checks";
+import { sampledIf } from "../../support/sample";
 
 const folder = join(import.meta.dirname, "../../../notebooks");
 
@@ -16,7 +17,7 @@ for (const file of readdirSync(folder).filter((name) => name.endsWith(".ipynb"))
   const notebook = readNotebook(JSON.parse(readFileSync(join(folder, file), "utf8")));
   if (!notebook.cells.some(declaresCheck)) continue;
   const id = file.replace(".ipynb", "");
-  test.concurrent(id, async ({ expect }) => {
+  test.concurrent(id, sampledIf(id === "q-conditional-write"), async ({ expect }) => {
     const summary = summaryCellsOf(notebook.cells);
     const prose = (summary.length > 0 ? summary : notebook.cells).filter(({ kind }) => kind === "markdown");
     const checks = await runDeclaredChecks(notebook);

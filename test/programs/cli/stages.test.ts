@@ -1,6 +1,5 @@
 /** An exercise with stages in the terminal: quick and thorough checks, hints, going on from a solution, and grading. */
 import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -9,9 +8,6 @@ import { gradescopeFiles } from "../../../app/grade/portable/gradescope";
 import { addTally, forgetful, id, solution, wasteful } from "../../grading/answers/tally";
 import { schemaFaults } from "../../grading/class/formats/schemas";
 import { commandLine } from "./fakes";
-
-// The built library: answers are judged in threads, which load it too.
-vi.mock("distlab", () => createRequire(import.meta.url)("../../../lib/dist/index.js") as object);
 
 const repository = fileURLToPath(new URL("../../..", import.meta.url));
 

@@ -1,8 +1,6 @@
 /** The learner's loop as one types it: next, check, hint, reset, solution, list, with real exercises in a folder of their own. */
-// @module-tag release
 import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { grading } from "distlab";
@@ -14,9 +12,6 @@ import { courseGrader } from "../../../app/work/disk/grader";
 import { readMutant } from "../../../app/grade/mutants/read";
 import { schemaFaults } from "../../grading/class/formats/schemas";
 import { commandLine, TextSink } from "../cli/fakes";
-
-// The built library: answers are judged in threads, which load it too.
-vi.mock("distlab", () => createRequire(import.meta.url)("../../../lib/dist/index.js") as object);
 
 const repository = fileURLToPath(new URL("../../..", import.meta.url));
 const chapter = "05-two-generals";

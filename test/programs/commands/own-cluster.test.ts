@@ -27,13 +27,18 @@ function cluster(text: string, script: readonly string[], flags: readonly string
 
 const solution = (name: string) => readFileSync(join(root, "solutions/24-build-a-store", name), "utf8");
 
-test("the script of the manual: a store keeps what was typed when its leader is killed", async () => {
-  const script = /```text\n(.*?)```/s.exec(readFileSync(join(root, "docs/real-processes.md"), "utf8"))![1]!;
-  const { status, out, error } = await cluster(solution("store.ts"), script.split("\n"));
-  expect(error).toMatch(/leader is [ABC]/);
-  expect(out).toMatch(/^ok\nok\n"red-ish"\n.*\n4 operations acknowledged, 0 without an answer\nlinearizable/);
-  expect(status).toBe(0);
-}, 120_000);
+test(
+  "the script of the manual: a store keeps what was typed when its leader is killed",
+  { tags: "sample" },
+  async () => {
+    const script = /```text\n(.*?)```/s.exec(readFileSync(join(root, "docs/real-processes.md"), "utf8"))![1]!;
+    const { status, out, error } = await cluster(solution("store.ts"), script.split("\n"));
+    expect(error).toMatch(/leader is [ABC]/);
+    expect(out).toMatch(/^ok\nok\n"red-ish"\n.*\n4 operations acknowledged, 0 without an answer\nlinearizable/);
+    expect(status).toBe(0);
+  },
+  120_000,
+);
 
 test("a store that saves nothing is found out after a kill -9 from outside", async () => {
   const forgetful = solution("store.stage-1.ts").replaceAll("out.save(", "void (");

@@ -1,9 +1,8 @@
 // Checking, hints, the solution and TypeScript's errors over HTTP: with a grader that the test holds in its hands, and
 // with the course's own.
 import { cpSync, readFileSync, rmSync, symlinkSync } from "node:fs";
-import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { digest } from "../../../app/work/disk/files";
 import { courseGrader } from "../../../app/work/disk/grader";
 import { readMutant } from "../../../app/grade/mutants/read";
@@ -20,9 +19,6 @@ import type {
 import type { CourseServer, StartServerOptions } from "../../../app/server/main";
 import { ask, makeCourse, secret, serve, stub } from "./sample-course";
 import type { Course } from "./sample-course";
-
-// The built library: answers are judged in threads, which load it too.
-vi.mock("distlab", () => createRequire(import.meta.url)("../../../lib/dist/index.js") as object);
 
 const repository = fileURLToPath(new URL("../../..", import.meta.url));
 const id = "05-two-generals/find-disagreement";

@@ -1,13 +1,9 @@
 /** A site is the same wherever it is written, also from a clone with Windows' line ends. */
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { collectCourseData } from "../../../app/site/course";
-
-// The built library: exercises are loaded with it.
-vi.mock("distlab", () => createRequire(import.meta.url)("../../../lib/dist/index.js") as object);
 
 const repository = join(import.meta.dirname, "../../..");
 const chapter = "05-two-generals";

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { runInThisContext } from "node:vm";
 import { buildSync } from "esbuild";
 import { describe, expect, test } from "vitest";
+import { cleanUpTo } from "../../../../lib/step/interrupt";
 import { explore, exploreInSlices, interruptedExploration } from "../../../../lib/verify/explore";
 import type { Model, ModelProperty, Progress } from "../../../../lib/verify/explore";
 
@@ -144,6 +145,8 @@ describe("an exploration that never returned", () => {
   function cutOff(call: () => void): void {
     Object.assign(globalThis, { exploring: call });
     expect(() => runInThisContext("exploring()", { timeout: 300 })).toThrow(/timed out/);
+    // As the kernel does. Otherwise the built-ins stay wrapped for the next test files.
+    cleanUpTo(0);
   }
 
   /** The endless model, which hangs for good when it is asked what follows the given state: no clock decides where. */

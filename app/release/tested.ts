@@ -1,0 +1,37 @@
+/** Whether the pieces of `.ci/run --release` have passed since the last release. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+
+const passedFile = ".ci/passed";
+const read = (root: string, path: string): string => readFileSync(join(root, path), "utf8");
+
+/**
+ * A line for each piece: the commit at which it passed, or why it is left out.
+ * @param leftOut texts of the form `piece=reason`
+ * @throws Error if a piece has neither
+ */
+export function testRecord(root: string, leftOut: readonly string[]): string {
+  const pieces: readonly string[] = read(root, ".ci/sets").match(/(?<=^release +)\S+/gm) ?? [];
+  const results = new Map<string, string>();
+  for (const text of leftOut) {
+    const [, piece = "", reason] = /^([^=]+)=\s*(\S.*)$/.exec(text) ?? [];
+    if (!pieces.includes(piece))
+      throw new Error(`--without is "${text}"; it must be "piece=reason", with one of: ${pieces.join(", ")}.`);
+    results.set(piece, `left out: ${reason}`);
+  }
+  for (const [, piece, commit] of read(root, passedFile).matchAll(/^([\w-]+) (\w+)$/gm))
+    results.set(piece!, `passed at ${commit}`);
+  const missing = pieces.filter((piece) => !results.has(piece));
+  if (missing.length > 0) {
+    throw new Error(
+      `These pieces have not passed since the last release: ${missing.join(", ")}.\n` +
+        `Run .ci/run --release, or leave one out with --without "${missing[0]}=the reason".`,
+    );
+  }
+  return pieces.map((piece) => `${piece}: ${results.get(piece)}\n`).join("");
+}
+
+/** Keeps only the file's comment, so that the next release needs its own runs. */
+export function forgetPassedPieces(root: string): void {
+  writeFileSync(join(root, passedFile), read(root, passedFile).replace(/^[^#\n].*\n?/gm, ""));
+}

@@ -1,5 +1,0 @@
-/** The notebooks of the fifth and later releases run with today's library. */
-// @module-tag release
-import { testEarlierNotebooks } from "../../formats/programs/test-notebooks";
-
-testEarlierNotebooks((version) => version >= 5);

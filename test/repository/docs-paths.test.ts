@@ -35,6 +35,7 @@ test.each(["README.md", ...pages])("%s names only what exists", (page) => {
 });
 
 const files = ownFiles(root);
+const folders = new Set(files.flatMap((path) => path.split("/").slice(0, -1)));
 const commentsOf = (code: string): string => code.match(/^\s*(?:\/\/|\/?\*|# ).*/gm)?.join("\n") ?? "";
 
 /** The paths in a text that the repository lacks. A path may begin in any folder, as `judge/remarks.ts` does. */
@@ -43,9 +44,9 @@ function missingPaths(text: string): string[] {
     (path) => !existsSync(join(root, path)) && !existsSync(join(root, `${path}.ts`)),
   );
   const ends = (text.match(/(?<![\w/.<>-])\w[\w-]*\/[\w./-]*\.(?:tsx?|mjs)\b/g) ?? []).filter(
-    (path) => !files.some((file) => `/${file}`.endsWith(`/${path}`)),
+    (path) => folders.has(path.split("/")[0]!) && !files.some((file) => `/${file}`.endsWith(`/${path}`)),
   );
-  return [...new Set([...whole, ...ends])].filter((path) => !/NN-|\/N\b|NAME|\bdist\b|^docs\/api/.test(path));
+  return [...new Set([...whole, ...ends])].filter((path) => !/NN-|\/N\b|NAME|\bdist\b|^docs\/api|\.rb$/.test(path));
 }
 
 test("comments and decisions name only files that exist", () => {

@@ -1,4 +1,4 @@
-/** The code beside a run, in chapter 14, on one page with one kernel. test/full has chapter 17 and the site. */
+/** The code beside a run, in chapter 14, on one page with one kernel. players/lines.test.ts has chapter 17 and the site. */
 // @module-tag release
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";

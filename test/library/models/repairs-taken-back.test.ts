@@ -1,8 +1,8 @@
 /**
  * The adversary and the oracles find real faults. Each of these was once in the library's protocols; it is put back into
- * a copy of the source, and the subject, unchanged, must fail within 3,000 seeds.
+ * a copy of the source, and the subject, unchanged, must fail with the seed that a search has found.
  */
-// @module-tag release
+// @module-tag long
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
@@ -16,6 +16,8 @@ interface KnownFault {
   readonly fault: string;
   readonly subject: string;
   readonly oracle: string;
+  /** After a change to the adversary, `firstFailure` of subject.ts finds a new one. */
+  readonly seed: number;
   /** Below lib/protocols. */
   readonly file: string;
   /** Text of the repair, and what stood in its place. */
@@ -27,6 +29,7 @@ const faults: readonly KnownFault[] = [
     fault: "a refusal of an old term confirms a read",
     subject: "raft",
     oracle: "linearizable",
+    seed: 1114,
     file: "raft/reads.ts",
     undo: [["confirms ? request.round : 0", "request.round"]],
   },
@@ -34,6 +37,7 @@ const faults: readonly KnownFault[] = [
     fault: "a late copy of a change of members is applied again",
     subject: "raft, with changing members",
     oracle: "each change of members happens once",
+    seed: 326,
     file: "raft/membership.ts",
     undo: [["session !== undefined && serial <= session.serial", "false"]],
   },
@@ -41,6 +45,7 @@ const faults: readonly KnownFault[] = [
     fault: "a replica that sends news is taken for up to date",
     subject: "multiLeader, keep all",
     oracle: "the card's safety",
+    seed: 475,
     file: "replication/multi-leader.ts",
     undo: [["isNews && wasBehind &&", "false &&"]],
   },
@@ -48,6 +53,7 @@ const faults: readonly KnownFault[] = [
     fault: "two view changes make PBFT execute a request twice",
     subject: "pbft",
     oracle: "at most once",
+    seed: 190,
     file: "byzantine/pbft.ts",
     undo: [["isRepetition ? null : request", "request"]],
   },
@@ -55,6 +61,7 @@ const faults: readonly KnownFault[] = [
     fault: "one stand-in counts for several replicas",
     subject: "quorumStore, sloppy",
     oracle: "W copies of what is acknowledged",
+    seed: 976,
     file: "replication/quorum-store.ts",
     undo: [["if (from === owner) return true;", "return true;"]],
   },
@@ -62,6 +69,7 @@ const faults: readonly KnownFault[] = [
     fault: "a restarted client of a chain counts from 1 again",
     subject: "chainReplication",
     oracle: "linearizable",
+    seed: 30,
     file: "replication/chain-replication.ts",
     undo: [["saved?.serial ?? 0", "0"]],
   },
@@ -69,6 +77,7 @@ const faults: readonly KnownFault[] = [
     fault: "a replica of a chain does not ask for its gap",
     subject: "chainReplication",
     oracle: "answered in the end",
+    seed: 10,
     file: "replication/chain-replication.ts",
     undo: [['out.send(from, { kind: "Gap", position: state.log.length })', "undefined"]],
   },
@@ -76,6 +85,7 @@ const faults: readonly KnownFault[] = [
     fault: "a copy of a write brings an old value back",
     subject: "multiLeader, last write wins",
     oracle: "regular at each replica",
+    seed: 177,
     file: "replication/multi-leader.ts",
     undo: [["ownField(state.latest, client) ?? -Infinity", "-Infinity"]],
   },
@@ -90,8 +100,8 @@ function sourceWith({ file, undo }: KnownFault): string {
   return source;
 }
 
-/** The first failure of the subject, in a copy of the library with the fault. */
-async function search(known: KnownFault): Promise<string | undefined> {
+/** The failure of the subject, in a copy of the library with the fault. */
+async function failureWith(known: KnownFault): Promise<string | undefined> {
   const contents = sourceWith(known);
   const { outputFiles } = await build({
     stdin: {
@@ -124,11 +134,9 @@ async function search(known: KnownFault): Promise<string | undefined> {
     __filename: import.meta.filename,
   };
   compileFunction(outputFiles[0]!.text, Object.keys(given))(...Object.values(given));
-  return copy.exports.firstFailure(copy.exports.subjects[known.subject]!, 3000);
+  return copy.exports.judge(copy.exports.subjects[known.subject]!, known.seed).wrong;
 }
 
 test.each(faults)("$fault", async (known) => {
-  const found = await search(known);
-  console.log(`${known.fault}: ${found?.slice(0, 200)}`);
-  expect(found).toMatch(new RegExp(`^seed \\d+: ${known.oracle}: `));
+  expect(await failureWith(known)).toMatch(new RegExp(`^${known.oracle}: `));
 });

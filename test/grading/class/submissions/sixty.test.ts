@@ -1,4 +1,4 @@
-/** The made-up class of sixty, without judging: whose answers are which. `test/full` grades it. */
+/** The made-up class of sixty, without judging: whose answers are which. `commands/sixty.test.ts` grades it. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

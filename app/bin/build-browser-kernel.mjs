@@ -206,7 +206,7 @@ async function writeExercises(loader, modules) {
   const { libraryValues } = require(join(root, "lib/dist/grade/compiler/bundle.js"));
   const entries = modules.map(async ({ id, text }) => {
     const { checks: path, stub } = loader.exerciseFiles(root, id);
-    const { hints: _hints, checks, ...metadata } = loader.exerciseOf({ id, path, text });
+    const { hints: _hints, harm: _harm, checks, ...metadata } = loader.exerciseOf({ id, path, text });
     const outline = {
       ...metadata,
       checks: checks.map(({ name, kind, points, stage }) => ({ name, kind, points, stage })),

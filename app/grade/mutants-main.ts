@@ -7,6 +7,7 @@ import pLimit from "p-limit";
 import { examine, isKilled } from "./mutants/examine";
 import type { Examination, JudgedAnswer } from "./mutants/examine";
 import { updateDerivedFiles } from "./mutants/derived-files";
+import { printHarm } from "./mutants/harm";
 import { typeCheckMutants } from "./mutants/type-check";
 
 const help = `Usage: npm run mutants -- [options] [chapter or exercise …]
@@ -21,6 +22,7 @@ the title and points in the chapter's metadata.
 
   --show     for each wrong answer: its mistake, and what a learner who makes it reads: the first check that fails,
              its message and its hint
+  --harm     test nothing, but print each wrong answer's harm and first numbered hint; with --show, its whole report
   --only     "labs" for those that have stages, or "exercises" for all others
   --json     print the totals only, as JSON
 
@@ -28,6 +30,7 @@ Exit codes: 0 no problems · 1 problems found · 2 wrong usage`;
 
 const options = {
   show: { type: "boolean", default: false },
+  harm: { type: "boolean", default: false },
   only: { type: "string" },
   // `--changed` has no effect. It is accepted so that existing scripts still work.
   changed: { type: "boolean", default: false },
@@ -68,6 +71,10 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   if (ids.length === 0 && values.only !== undefined) {
     console.error(`--only ${values.only} leaves nothing of "${positionals.join(" ")}" to test; leave --only out`);
     return 2;
+  }
+  if (values.harm) {
+    for (const id of ids) await printHarm(root, id, values.show);
+    return 0;
   }
   const examinations = await examineAll(root, ids, values);
   const total = totalsOf(examinations);

@@ -21,8 +21,10 @@ export interface AttemptRecord {
   readonly best: number;
   /** The maximum score at the last check. The course's current maximum may differ. */
   readonly maxScore: number;
-  /** The number of opened hints, in an exercise without stages. */
+  /** In an exercise without stages, the hints up to this number are open. */
   readonly hintsShown: number;
+  /** The numbers of the open hints in the order of opening, if that is not 1, 2, 3 and so on. */
+  readonly hintsOpened?: readonly number[];
   /** Whether the solution was shown before the exercise was passed. */
   readonly solutionShown: boolean;
   readonly last?: LastCheck;
@@ -98,8 +100,8 @@ export class Attempts<CheckOptions = void> {
     const { kind, maxScore, choices } = metadata;
     const record = { ...emptyRecord, ...(await this.all())[id] };
     const { best, solutionShown, last = null } = record;
-    const { hints, hintsShown, stage } = currentHints(metadata, record);
-    const hintFields = { hints: hints.slice(0, hintsShown), hintCount: hints.length, solutionShown, last };
+    const { hints, open, stage } = currentHints(metadata, record);
+    const hintFields = { hints: open.map((number) => hints[number - 1]!), hintCount: hints.length, solutionShown, last };
     const hasSolution = ((await this.stageSolution(id, stage)) ?? (await this.checker.solution(id))) !== null;
     const optionalFields = {
       ...(hasSolution ? {} : { hasSolution: false }),
@@ -120,6 +122,7 @@ export class Attempts<CheckOptions = void> {
     const { score, maxScore, checks, stages, isQuick } = result;
     // These four fields describe a failing run. The stored result omits them, since another check reproduces it.
     const storedChecks = checks.map(({ run: _run, replay: _replay, stepped: _stepped, keep: _keep, ...rest }) => rest);
+    const { harm: _harm, ...storedResult } = result;
     const at = new Date().toISOString();
     if (stages !== undefined && !pristine) await this.backUpVersion(path, content);
     let measurements: Pick<ExerciseResult, "attempts"> = {};
@@ -127,7 +130,7 @@ export class Attempts<CheckOptions = void> {
       const stageFields = stages === undefined ? {} : updatedStageFields(old, result, { at, version }, content);
       if (stageFields.attempts?.length)
         measurements = { attempts: stageFields.attempts.map(({ version: _version, ...attempt }) => attempt) };
-      const last = { at, version, result: { ...result, ...measurements, checks: storedChecks } };
+      const last = { at, version, result: { ...storedResult, ...measurements, checks: storedChecks } };
       // `unjudged`: some checks ran out of time, so the score is only a lower bound.
       const recordedScore = result.unjudged ? Math.max(old.score, score) : score;
       return {
@@ -157,13 +160,17 @@ export class Attempts<CheckOptions = void> {
     }
   }
 
-  /** Opens the next hint, or all hints. */
+  /** Opens all hints, or one: the next for what failed at the last check, or else the next in order. */
   async hint(id: string, opensAll = false): Promise<ExerciseState> {
     const metadata = await this.checker.metadata(id);
     await this.updateRecord(id, (old) => {
-      const { hints, hintsShown: openCount, stage } = currentHints(metadata, old);
-      const hintsShown = opensAll ? hints.length : Math.min(openCount + 1, hints.length);
-      return stage === undefined ? { hintsShown } : { stageHints: { ...old.stageHints, [stage.number]: hintsShown } };
+      const { hints, open, stage } = currentHints(metadata, old);
+      const fitting = opensAll ? [] : (old.last?.result.hintOrder ?? []).filter((number) => number <= hints.length);
+      const order = [...new Set([...open, ...fitting, ...numbersUpTo(hints.length)])];
+      const hintsOpened = opensAll ? order : order.slice(0, open.length + 1);
+      const hintsShown = numbersUpTo(hints.length + 1).findIndex((number) => !hintsOpened.includes(number));
+      if (stage !== undefined) return { stageHints: { ...old.stageHints, [stage.number]: hintsShown } };
+      return hintsOpened.every((number, index) => number === index + 1) ? { hintsShown } : { hintsShown, hintsOpened };
     });
     return this.state(id);
   }
@@ -195,15 +202,21 @@ export class Attempts<CheckOptions = void> {
   }
 }
 
-/** The hints of the exercise or its current stage, and how many of them are open. */
+const numbersUpTo = (last: number): readonly number[] => Array.from({ length: last }, (_, index) => index + 1);
+
+/** The hints of the exercise or its current stage, and the numbers of those that are open. */
 function currentHints(
   { hints, stages }: ExerciseMetadata,
-  { hintsShown, stage = 1, stageHints = {} }: AttemptRecord,
-): Pick<ExerciseMetadata, "hints"> & Pick<AttemptRecord, "hintsShown"> & Pick<ExerciseState, "stage"> {
-  if (stages === undefined) return { hints, hintsShown };
+  { hintsShown, hintsOpened = [], stage = 1, stageHints = {} }: AttemptRecord,
+): Pick<ExerciseMetadata, "hints"> & Pick<ExerciseState, "stage"> & { readonly open: readonly number[] } {
+  if (stages === undefined) {
+    const all = numbersUpTo(hints.length);
+    return { hints, open: [...new Set([...hintsOpened.filter((one) => all.includes(one)), ...all.slice(0, hintsShown)])] };
+  }
   const number = stages[stage - 1] === undefined ? 1 : stage;
   const { title, hints: hintsOfStage } = stages[number - 1]!;
-  return { hints: hintsOfStage, hintsShown: stageHints[number] ?? 0, stage: { number, count: stages.length, title } };
+  const open = numbersUpTo(hintsOfStage.length).slice(0, stageHints[number] ?? 0);
+  return { hints: hintsOfStage, open, stage: { number, count: stages.length, title } };
 }
 
 /** The stage-related fields of an exercise's record, updated with the result of a check. */

@@ -72,7 +72,9 @@ function mergeAttempts(myFields: JsonFields, theirFields: JsonFields, isImported
     const theirs = value as unknown as AttemptRecord;
     const mine = myFields[id] as AttemptRecord | undefined;
     if (mine === undefined) return [id, theirs] as const;
+    const hintsOpened = [...new Set([...(mine.hintsOpened ?? []), ...(theirs.hintsOpened ?? [])])];
     const maxima = {
+      ...(hintsOpened.length > 0 && { hintsOpened }),
       best: Math.max(mine.best, theirs.best),
       hintsShown: Math.max(mine.hintsShown, theirs.hintsShown),
       solutionShown: mine.solutionShown || theirs.solutionShown,

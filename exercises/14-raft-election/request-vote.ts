@@ -13,7 +13,8 @@
  * - A new term and a vote are saved before the reply is sent: `out.save({ currentTerm, votedFor })`.
  * - Giving a vote restarts the election timer: `out.setTimer("election", config.electionTimeoutMs)`. A refusal does
  *   not, even if the request has a higher term.
- * - The reply is `out.send(candidate, { kind: "RequestVoteReply", term, voteGranted })`, with the server's own term.
+ * - The reply is `out.send(candidate, { kind: "RequestVoteReply", term, voteGranted })`, with the server's own term. A
+ *   server that refuses may also stay silent.
  *
  * Try it: `npx distlab check 14-raft-election/request-vote`, or the Check button on the page.
  */

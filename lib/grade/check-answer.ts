@@ -4,6 +4,7 @@
  */
 import type { CodeFile } from "../lines/model";
 import type { AnswerCompileResult } from "./compiler/compile";
+import { hintsFor } from "./hints";
 import type { CheckResult, ExerciseResult } from "./result";
 import { exerciseResult, notJudgedMessage, unjudgedBy, upToStage } from "./score";
 import type { Outline } from "./score";
@@ -74,6 +75,8 @@ export interface AnswerToCheck {
   readonly path: string;
   /** The file's bytes, or a string that overrides its contents. */
   readonly source: string | Uint8Array;
+  /** The stub's text. An answer with the same code gets no story, and its hints in order. */
+  readonly stub?: string | null;
   /** The exercise's definition, without the code of its checks. */
   readonly exercise: Outline;
   /** The bundled source of the exercise's checks. */
@@ -84,7 +87,7 @@ export interface AnswerToCheck {
 export interface CheckAnswerOptions extends StageCheckOptions, CheckProgressOptions {
   /** Added to all seeds. Default 0. */
   readonly seedOffset?: number;
-  /** Which failing runs are drawn. Default: the smallest. */
+  /** Which failing runs are drawn. With "none", no story is played either. Default: the smallest. */
   readonly drawings?: "none" | "smallest" | "all";
   /** The name of the only check to run; the others get no result. Default: all of them. */
   readonly only?: string;
@@ -146,7 +149,9 @@ export async function checkAnswer(
     : [];
   const compiled = await compilation;
   const instrumented = compiled.kind === "bundled" ? compiled.counted : undefined;
+  const untouched = isUntouched(answer);
   const judgement = {
+    findsHarm: !untouched && drawings !== "none" && (only ?? verdictOf) === undefined,
     ...(instrumented === undefined ? {} : { counted: instrumented.script, onlyStoryboards: !lines }),
     seedOffset,
     drawings,
@@ -166,8 +171,8 @@ export async function checkAnswer(
         );
   // `unfinished` lists the exceeded limits. `judged` has both lists as of the last verdict, without later errors.
   const { problems, unfinished } = report.judged ?? report;
-  const results = report.results.map(({ stepped: _unvalidated, ...result }): CheckResult =>
-    instrumented ? withSourceLines(result, report.cases?.get(result.name), instrumented.file) : result,
+  const results = report.results.map(({ stepped: _unvalidated, ...check }): CheckResult =>
+    instrumented ? withSourceLines(check, report.cases?.get(check.name), instrumented.file) : check,
   );
   if (unfinished.length > 0) {
     const reportedNames = new Set(results.map(({ name }) => name));
@@ -180,7 +185,17 @@ export async function checkAnswer(
     compiled.kind === "refused" && compiled.unjudged ? { unjudged: compiled.unjudged } : unjudgedBy(unfinished);
   // `startedFrom` finds the stage whose solution the learner took as starting code, if any.
   const details = { ...unjudged, problems, printed: report.printed, typeErrors, milliseconds, ...startedFrom(source) };
-  return exerciseResult(exercise, results, isQuick === true ? { ...details, isQuick } : details);
+  const result = exerciseResult(exercise, results, isQuick === true ? { ...details, isQuick } : details);
+  if (untouched) return { ...result, untouched };
+  return { ...result, ...hintsFor(exercise.hintTies, result), ...(report.harm && { harm: report.harm }) };
+}
+
+const withoutComments = (text: string): string => text.replaceAll(/\/\*[^]*?(?:\*\/|$)|\/\/.*|\s+/g, "");
+
+/** Whether an answer differs from its stub only in comments and layout. */
+function isUntouched({ source, stub }: AnswerToCheck): boolean {
+  const text = typeof source === "string" ? source : new TextDecoder().decode(source);
+  return typeof stub === "string" && withoutComments(text) === withoutComments(stub);
 }
 
 /** Adds the answer's source lines to a result's failing case and storyboard (the key steps of a failing run). */

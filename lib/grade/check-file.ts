@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { checkAnswer, defaultLimits } from "./check-answer";
 import type { CheckAnswerOptions, TypeFault } from "./check-answer";
 import { checksOf, exerciseFiles, exerciseOf } from "./loader";
+import { textOf } from "./modules";
 import { graderParts } from "./parts";
 import type { ExerciseResult } from "./result";
 
@@ -29,7 +30,8 @@ export async function checkFile(options: CheckFileOptions): Promise<ExerciseResu
   parts.prepare?.(root, memoryMbMax);
   const checks = checksOf(root, id);
   const source = options.source ?? readFileSync(path);
-  return checkAnswer(parts, { root, path, source, exercise: exerciseOf(checks), checks }, options);
+  const stub = textOf(exerciseFiles(root, id).stub);
+  return checkAnswer(parts, { root, path, source, stub, exercise: exerciseOf(checks), checks }, options);
 }
 
 /**

@@ -38,7 +38,11 @@ export async function check<Id extends ExerciseId>(
  */
 type RecordedCheck = (root: string, id: string, path: string, isQuick: boolean) => Promise<ExerciseResult | null>;
 
+/** For each exercise, the number of the hint that best fits its last check in this kernel. */
+const fittingHints = new Map<string, number | undefined>();
+
 function showResult(result: ExerciseResult): void {
+  fittingHints.set(result.id, result.hintOrder?.[0]);
   const [textBundle, ...pictures] = resultBundles(result);
   if (textBundle !== undefined)
     show({ toMimeBundle: () => textBundle, toString: () => String(textBundle["text/plain"]) });
@@ -48,14 +52,15 @@ function showResult(result: ExerciseResult): void {
 
 /**
  * Shows the first hints of an exercise.
- * @param count how many hints to show, from 1. Default 1; each reveals a little more
+ * @param count how many hints to show, from 1. Default: only the hint for what the last `check` found, or the first
  * @throws Error where there is no such exercise
  */
-export function hint<Id extends ExerciseId>(id: Id, count = 1): void {
+export function hint<Id extends ExerciseId>(id: Id, count?: number): void {
   const { hints } = loadExercise(courseRoot(), id);
-  if (!(Number.isInteger(count) && count >= 1))
+  if (count !== undefined && !(Number.isInteger(count) && count >= 1))
     throw new RangeError(`count is ${count}; it must be a whole number, 1 or more`);
-  const lines = hints.slice(0, count).map((text, index) => `Hint ${index + 1} of ${hints.length}: ${text}`);
+  const last = count ?? fittingHints.get(id) ?? 1;
+  const lines = hints.map((text, index) => `Hint ${index + 1} of ${hints.length}: ${text}`).slice(count === undefined ? last - 1 : 0, last);
   show(
     // An output with no rich formats, only plain text.
     textual(

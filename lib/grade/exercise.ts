@@ -6,6 +6,10 @@ import type { LabEvidence } from "../labs/evidence";
 import type { Data } from "../model/data";
 import type { SimulateOptions } from "../sim/options";
 import type { Traced } from "../trace/replay";
+import type { Notation } from "./feedback/notation";
+import type { HarmOptions } from "./harm/options";
+import { tieOf } from "./hints";
+import type { HintTie, TiedHint } from "./hints";
 import type { Answer } from "./realm/answer";
 import type { CheckKind, Measure } from "./result";
 import type { Stage } from "./stages";
@@ -32,6 +36,12 @@ export interface Exercise {
   readonly stateless?: boolean;
   /** Hints in order: each reveals a little more, and the last nearly gives the solution. */
   readonly hints: readonly string[];
+  /** The checks that each hint helps with. Missing if the hints are a plain list. */
+  readonly hintTies?: readonly HintTie[];
+  /** The stories in which a failed answer is tried, to show whom it harms. Default: none. */
+  readonly harm?: HarmOptions;
+  /** Writes values in the feedback as the chapter does. Default: as code. */
+  readonly notation?: Notation;
   /** A note shown after a pass: how the reference solution differs from other right answers, and why. */
   readonly difference: string;
   /** For a prediction: the possible answers, and the right one. */
@@ -161,7 +171,9 @@ export function checkErrorFeedback(check: string, error: unknown): Omit<Outcome,
 }
 
 /** Options of `exercise`. */
-export interface ExerciseOptions extends Omit<Exercise, "id" | "title"> {
+export interface ExerciseOptions extends Omit<Exercise, "id" | "title" | "hints" | "hintTies"> {
+  /** The numbered hints. Those that are tied to a failed check are given first. */
+  readonly hints: readonly (string | TiedHint)[];
   /** Default: derived from the file's path, `NN-slug/name`. */
   readonly id?: string;
   /** Default: the first line of the stub. */
@@ -173,7 +185,8 @@ export interface ExerciseOptions extends Omit<Exercise, "id" | "title"> {
  * @throws RangeError that names what is not allowed
  */
 export function exercise(options: ExerciseOptions): Exercise {
-  const definition = { id: "", title: "", ...options };
+  const hints = options.hints.map((hint) => (typeof hint === "string" ? hint : hint.text));
+  const definition = { id: "", title: "", ...options, hints };
   if (definition.id !== "" && !/^\d\d-[a-z0-9-]+\/[a-z0-9-]+$/.test(definition.id))
     throwInvalidOption("id", definition.id, "NN-slug/name");
   if (definition.checks.length === 0) throwInvalidOption("checks", "empty", "one or more");
@@ -189,7 +202,8 @@ export function exercise(options: ExerciseOptions): Exercise {
       throwInvalidOption(`points of "${name}"`, points, "a whole number, 1 or more");
     names.add(name);
   }
-  return definition;
+  if (options.hints.every((hint) => typeof hint === "string")) return definition;
+  return { ...definition, hintTies: options.hints.map((hint) => tieOf(hint, [...names])) };
 }
 
 /** Options of `staged`. */

@@ -3,6 +3,9 @@ import { performance } from "node:perf_hooks";
 import { timeLimitMs } from "./check-answer";
 import { directAnswer } from "./realm/direct";
 import type { Exercise } from "./exercise";
+import { findHarm } from "./harm/find";
+import { hintsFor } from "./hints";
+import { TakesTooLong } from "./realm/realm";
 import { withLimits } from "./realm/limited-checks";
 import { graderParts } from "./parts";
 import type { ExerciseResult } from "./result";
@@ -43,10 +46,27 @@ export function judgeImplementation(
   const limitText = firstUnfinished?.[1].includes("longer") === true ? tookLonger(timeMsMax) : firstUnfinished?.[1];
   const problems =
     firstUnfinished === undefined ? [] : [notJudgedMessage([`the answer ${limitText}`], firstUnfinished[0])];
-  return exerciseResult(exercise, finishedResults, {
+  const result = exerciseResult(exercise, finishedResults, {
     printed: answer.printed(),
     problems,
     ...unjudgedBy([...unfinished.values()]),
     ...(runOptions.isQuick === true ? { isQuick: true } : {}),
   });
+  // A cell's functions cannot be compared with the stub, but a stub scores nothing.
+  if (result.passed || result.score === 0) return result;
+  const findsHarm = exercise.harm && problems.length === 0 && options.drawings !== "none" && options.only === undefined;
+  return { ...result, ...hintsFor(exercise.hintTies, result), ...(findsHarm && harmOf(exercise, implementation)) };
+}
+
+/** Ends an endless loop that only a story reaches. */
+const storiesMsMax = 10_000;
+
+function harmOf(exercise: Exercise, implementation: object): Pick<ExerciseResult, "harm"> {
+  try {
+    const harm = graderParts().withTimeLimit(storiesMsMax, () => findHarm(exercise, directAnswer(implementation)));
+    return harm ? { harm } : {};
+  } catch (error) {
+    if (error instanceof TakesTooLong) return {};
+    throw error;
+  }
 }

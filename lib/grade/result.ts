@@ -28,6 +28,21 @@ export interface ShownRun {
   readonly printed?: readonly { readonly step: string; readonly lines: readonly string[] }[];
 }
 
+/** A short story in which the answer, as a part of its protocol, harms somebody. */
+export interface Harm {
+  readonly kind: "broken promise" | "no answer" | "error";
+  /** The harm in a sentence or two. */
+  readonly sentence: string;
+  /** What leads to it, one line per move. */
+  readonly lines: readonly string[];
+  /** The first call after which the right rule could not have prevented it. `line` is an index into `lines`. */
+  readonly mark?: { readonly line: number; readonly text: string };
+  /** The chapter's figure at the end of the story, as text. */
+  readonly figure?: string;
+  /** The narrated player and the diagram, by MIME type. */
+  readonly bundle?: MimeBundle;
+}
+
 /** A metric to improve: lower is better. */
 export interface Measure {
   readonly name: string;
@@ -104,6 +119,12 @@ export interface ExerciseResult {
   readonly maxScore: number;
   readonly passed: boolean;
   readonly checks: readonly CheckResult[];
+  /** What a failed answer does to those who rely on it. It affects no points. */
+  readonly harm?: Harm;
+  /** The numbers of the hints that fit the failures, from 1, the best first. */
+  readonly hintOrder?: readonly number[];
+  /** The answer's code is still that of the stub. */
+  readonly untouched?: true;
   /** The answer's type errors, as `line 3: …`. They cost no points. */
   readonly typeErrors: readonly string[];
   /** Why the answer could not be judged, or not in full: it does not load, ran out of time or memory. */

@@ -6,7 +6,7 @@ import type { Check, Exercise } from "./exercise";
 import type { CheckResult, ExerciseResult } from "./result";
 
 /** An exercise without the code of its checks: plain data that is enough to compile and score an answer. */
-export interface Outline extends Omit<Exercise, "checks" | "hints"> {
+export interface Outline extends Omit<Exercise, "checks" | "hints" | "harm" | "notation"> {
   readonly checks: readonly Pick<Check, "name" | "kind" | "points" | "stage">[];
 }
 

@@ -29,6 +29,10 @@ export function stageReached({ stages = [] }: Pick<ExerciseResult, "stages">): n
 export const isStopped = ({ passed, message, unjudged }: CheckResult): boolean =>
   !passed && (unjudged ?? message === checkStoppedMessage);
 
+/** Whether a check has no verdict: it was stopped, it depends on one that failed, or one of `problems` prevented it. */
+export const isUnchecked = (check: CheckResult, problems: readonly string[] = []): boolean =>
+  isStopped(check) || (!check.passed && (/^was not (?:checked|reached)/.test(check.message) || problems.includes(check.message)));
+
 /** The label of the progress bar. */
 export const progressText = ({ stage, check }: CheckProgress): string =>
   stage === undefined ? check : `Stage ${stage}: ${check}`;
@@ -69,3 +73,7 @@ export function startedFrom(source: string | Uint8Array): Pick<ExerciseResult, "
 /** The report's line about an answer that continues from a solution. */
 export const startedFromText = ({ startedFrom: stage }: Pick<ExerciseResult, "startedFrom">): readonly string[] =>
   stage === undefined ? [] : [`This answer goes on from the course's solution of stage ${stage}.`];
+
+/** Whether the learner was asked to break a protocol, and has done so. */
+export const hasBrokenIt = ({ passed, checks }: ExerciseResult): boolean =>
+  passed && checks.some(({ kind }) => kind === "schedule");

@@ -1,5 +1,5 @@
 /** Logs that occur in Raft, for the checks of chapter 15. */
-import type { LogEntry, Random } from "distlab";
+import type { Data, LogEntry, Random } from "distlab";
 
 /** Terms that a log of this length may have: they never go down, and every third or so goes up. */
 export function anyTerms(random: Random, length: number): number[] {
@@ -10,16 +10,11 @@ export function anyTerms(random: Random, length: number): number[] {
 /** How many entries: mostly few, sometimes more than nine or more than ninety-nine. */
 export const anyLength = (random: Random): number => random.pick([0, 1, 2, 3, 3, 4, 9, 99]) + random.index(3);
 
-/** A log in words: "entries 1 to 9 of term 1, entry 10 of term 4". */
-export function logText(log: readonly LogEntry[], first: number = 1): string {
-  const runs: { term: number; from: number; to: number }[] = [];
-  log.forEach(({ term }, place) => {
-    const run = runs.at(-1);
-    if (run?.term === term) run.to += 1;
-    else runs.push({ term, from: first + place, to: first + place });
-  });
-  const texts = runs.map(
-    ({ term, from, to }) => `${from === to ? `entry ${from}` : `entries ${from} to ${to}`} of term ${term}`,
-  );
-  return texts.join(", ") || "no entries";
+/** A log as the chapter's row of boxes: `[term 1][term 1][term 3]`. Many equal boxes are counted: `[term 1]×9`. */
+export function logText(log: readonly LogEntry[]): string {
+  const boxes = log.map(({ term }) => `[term ${term}]`).join("");
+  return boxes.replaceAll(/(\[term \d+\])\1{3,}/g, (run, box: string) => `${box}×${run.length / box.length}`) || "[]";
 }
+
+export const logNotation = (value: Data): string | undefined =>
+  Array.isArray(value) && value.every((entry) => typeof entry?.term === "number") ? logText(value) : undefined;

@@ -59,7 +59,7 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     )
     .option("--seed-from <text>", "derive the seeds from this text, for example your name")
     .option("--no-types", "skip the type check")
-    .option("--full", "print long failing runs in full")
+    .option("--full", "print the whole report, with long runs and their diagrams")
     .option("--thorough", "check an exercise with stages thoroughly, which awards its points")
     .addOption(stageOption())
     .option("--replay <seed>", "show the run of one seed, in the stage that --stage names", parseReplay)
@@ -127,7 +127,7 @@ async function checkAll(ids: readonly string[], flags: Flags, context: Context):
   const score = counted.reduce((sum, exercise) => sum + exercise.score, 0);
   const maxScore = counted.reduce((sum, exercise) => sum + exercise.maxScore, 0);
   if (flags.json === true) {
-    const jsonResults = exercises.map((exercise) => ({ ...exercise, checks: exercise.checks.map(withoutPictures) }));
+    const jsonResults = exercises.map((exercise) => ({ ...exercise, checks: exercise.checks.map(withoutPictures), harm: exercise.harm && { ...exercise.harm, bundle: undefined } }));
     context.out.line(JSON.stringify({ score, maxScore, exercises: jsonResults }, null, 2));
   } else if (ids.length === 0)
     context.out.line("You have not started an exercise yet: distlab next shows the next one.");
@@ -140,16 +140,20 @@ async function checkAll(ids: readonly string[], flags: Flags, context: Context):
 
 function formatResult(result: grading.ExerciseResult, flags: Flags, { out }: Context): string {
   const { id, checks, passed, isQuick } = result;
-  const formatOptions = { emphasis: terminalStyles(out), full: flags.full === true };
+  const full = flags.full === true;
+  const formatOptions = { emphasis: terminalStyles(out), full };
   const replayedCheck = flags.replay && checks[flags.replay[0] - 1];
   if (replayedCheck) return grading.explainCheck(replayedCheck, formatOptions);
-  if (flags.file !== undefined) {
-    // Omit the suggested `replay` cell, which would run the learner's answer instead of the `--file`.
-    const resultWithoutReplay = { ...result, checks: checks.map(({ replay: _replay, ...check }) => check) };
-    return grading.explainResult(resultWithoutReplay, { ...formatOptions, seeAll: "the same command with --full" });
-  }
-  const explanation = grading.explainResult(result, formatOptions);
-  if (flags.solutions === true) return explanation;
+  // The suggested `replay` cell would run the learner's answer instead of a `--file`.
+  const hasReplay = full && flags.file === undefined;
+  const shown = hasReplay ? result : { ...result, checks: checks.map(({ replay: _replay, ...check }) => check) };
+  const explanation = grading.explainResult(shown, {
+    ...formatOptions,
+    // The next steps below take the rest of 40 lines.
+    ...(!full && { diagram: false, maxLines: result.stages ? 35 : 37 }),
+    ...(flags.file !== undefined && { seeAll: "the same command with --full" }),
+  });
+  if (flags.file !== undefined || flags.solutions === true) return explanation;
   const failingIndex = checks.findIndex((check) => !check.passed);
   const { seed, stage } = checks[failingIndex] ?? {};
   const replayArgs =

@@ -1,6 +1,7 @@
 /** A learner's feedback, as Markdown and HTML. */
 import { predictionVerdict } from "../../../lib/grade/feedback/explain";
 import type { CheckResult, ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
+import { isUnchecked } from "../../../lib/grade/stages";
 import { checkText, pointsText } from "./formats";
 import { escapeXml } from "../../course/xml";
 import { totalOf } from "../roster/teacher-inputs";
@@ -67,9 +68,11 @@ function deduplicateCases(checks: readonly CheckResult[]): readonly CheckResult[
 }
 
 function checkHeading(
-  { name, passed, points, maxPoints, unjudged }: CheckResult,
+  check: CheckResult,
   escape: (text: string) => string,
 ): string {
+  const { name, passed, points, maxPoints, unjudged } = check;
+  if (isUnchecked(check) && !unjudged) return `– ${escape(name)}: not checked, ${points} of ${maxPoints}`;
   return unjudged
     ? `– ${escape(name)}: not judged`
     : `${passed ? "✓" : "✗"} ${escape(name)}: ${points} of ${maxPoints}`;

@@ -31,7 +31,7 @@ export async function checkInTab(
   if (exercise === undefined) throw new Error(`there is no exercise "${id}" here`);
   const checks = { id, path: `${root}/test/exercises/${id}.checks.ts`, text: exercise.checks };
   const path = `${root}/exercises/${id}.ts`;
-  const answer = { root, path, source, exercise: exercise.outline, checks };
+  const answer = { root, path, source, stub: exercise.stub, exercise: exercise.outline, checks };
   return checkAnswer(createGraderSteps(files, compiler), answer, { lines: true, ...options });
 }
 

@@ -65,13 +65,11 @@ export const hasRun = ({ sites }: Line, outcomes: CodeViewProperties["outcomes"]
 
 export const formatRunCount = (steps: number): string => `ran in ${steps} ${steps === 1 ? "step" : "steps"}`;
 
-const signByOutcome = { true: "✓", false: "✗", both: "✓✗" } as const;
-
 /**
- * Shows a condition's outcome as ✓ or ✗. A guard (a named condition) gets words instead: its name states the rule that
- * applies when the condition is false, so a ✗ beside it would suggest the opposite.
+ * Shows a condition's outcome in words, since ✓ and ✗ would read as right and wrong. A guard's name states the rule that
+ * applies when its condition is false.
  */
-function OutcomeSign({ outcome, isGuard }: { outcome: keyof typeof signByOutcome; isGuard: boolean }): JSX.Element {
+function OutcomeSign({ outcome, isGuard }: { outcome: "true" | "false" | "both"; isGuard: boolean }): JSX.Element {
   const label = outcome === "both" ? "true and false" : outcome;
   if (isGuard) {
     const isPassed = outcome === "true";
@@ -83,7 +81,7 @@ function OutcomeSign({ outcome, isGuard }: { outcome: keyof typeof signByOutcome
   }
   return (
     <span class={`code-outcome is-${outcome}`} role="img" aria-label={`(${label})`} title={label}>
-      {signByOutcome[outcome]}
+      {label}
     </span>
   );
 }

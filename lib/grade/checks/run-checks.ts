@@ -15,6 +15,7 @@ import type { CaseOutcome, HiddenStateStatus } from "../feedback/failing-case";
 import { withPurityChecks } from "./pure";
 import { TakesTooLong } from "../realm/realm";
 import type { StageCheckOptions } from "../processes/messages";
+import { withNotation } from "../feedback/notation";
 import { printedIn } from "../feedback/printed";
 import { replayText } from "../feedback/replay-text";
 import type { AnswerPlace } from "../feedback/replay-text";
@@ -53,6 +54,10 @@ export interface Failure {
 
 /** Runs the checks in order and returns their results. Never throws, whatever the answer does. */
 export function runChecks(exercise: Exercise, answer: Answer, options: RunOptions = {}): readonly CheckResult[] {
+  return withNotation(exercise.notation, () => runInOrder(exercise, answer, options));
+}
+
+function runInOrder(exercise: Exercise, answer: Answer, options: RunOptions): readonly CheckResult[] {
   const { drawings = "smallest", seedOffset = 0, seed } = options;
   const { exports } = exercise;
   // A mutated argument fails only the first check that sees it; this list is then emptied.

@@ -172,7 +172,7 @@ export function short({ exported = "schedule", wrong, most, ...check }: ShortOpt
  */
 export function expectBroken(answer: Answer, faultySystem: SimulateOptions, exported = "schedule"): void {
   const moves = movesOf(answer, exported);
-  const message = `the length of ${exported} counts only if the moves break the protocol`;
+  const message = `was not checked, because the length of ${exported} counts only if the moves break the protocol`;
   let playedRun: ScheduledRun;
   try {
     playedRun = playUntilViolation(faultySystem, moves, exported);

@@ -13,7 +13,8 @@ export async function bundleAnswer(options: BundleOptions): Promise<AnswerCompil
   const text = answerText(options);
   if (typeof text !== "string") return text;
   const { root, imports = [] } = options;
-  const library = imports.length === 0 ? undefined : await libraryValues(root, imports);
+  // Most answers use none of the helpers that they may import.
+  const library = imports.some((name) => text.includes(name)) ? await libraryValues(root, imports) : undefined;
   return compileAnswer(compilerOf(root), {
     ...options,
     source: text,

@@ -6,6 +6,7 @@ import { codeStyle, formatValue } from "../../trace/brief";
 import { argumentsOf, replyOf } from "./call-log";
 import type { Call } from "./call-log";
 import { isRecord } from "./difference";
+import { hasNotation, notationOf } from "./notation";
 import type { GuestEffect } from "../realm/guest";
 
 const ordinals = ["first", "second", "third", "fourth"];
@@ -36,7 +37,7 @@ const fullCodeText = (value: Data | undefined): string => formatValue(value, { .
 function argumentText(value: unknown): string | undefined {
   const placeholder = value as { readonly $undefined?: Data; readonly $defined?: Data } | null | undefined;
   if (placeholder?.$undefined === true) return "undefined";
-  return typeof placeholder?.$defined === "number" ? "…" : codeStyle.text(value);
+  return typeof placeholder?.$defined === "number" ? "…" : (notationOf(value) ?? codeStyle.text(value));
 }
 
 const isIdentifier = (text: string): boolean => /^[a-z_$][\w$]*$/i.test(text);
@@ -109,13 +110,19 @@ export function callLines(calls: readonly Call[], mark?: Mark): readonly string[
     if (index === mark?.at && mark.part !== undefined) callTexts.splice(mark.part + 1);
     if (kind === "calls") lines.push(`${indent}(The next results are read only after the last of these calls.)`);
     if (index === mark?.at) callTexts.push(`${callTexts.pop()}   ✗ ${mark.text}`);
-    lines.push(...callTexts.map((line) => `${String((number += 1)).padStart(3)}. ${line}`));
+    lines.push(...callTexts.flatMap((line) => brokenUp(`${String((number += 1)).padStart(3)}. ${line}`)));
     lines.push(...detailLines.map((line) => `${indent}  ${line}`));
   }
   return lines;
 }
 
 const indent = "     ";
+
+/** In a chapter's notation, a long call has a line for each record and for its result, so that they can be compared. */
+function brokenUp(line: string): readonly string[] {
+  if (!hasNotation() || line.length <= 98) return [line];
+  return line.split(/(?<=\},) (?=\{)|(?<=: \[)(?=\{)| (?=→ )/).map((part, index) => (index === 0 ? part : `${indent}  ${part}`));
+}
 
 /** Numbers lines of text, in the layout that feedback uses for calls. */
 export const numberedSteps = (steps: readonly string[]): readonly string[] =>

@@ -2,12 +2,21 @@
 import { sameData } from "../../model/data";
 import type { Data } from "../../model/data";
 import { truncate } from "../../text/truncate";
+import { codeStyle, formatValue } from "../../trace/brief";
+import { hasNotation, notationOf } from "./notation";
 
 const maxTextLength = 200;
 
-/** Formats plain data as JSON, truncated for a message. */
+const jsonText = (value: Data): string => JSON.stringify(value) ?? "nothing";
+
+const fullText = (value: Data): string =>
+  hasNotation() && value !== undefined
+    ? formatValue(value, { ...codeStyle, text: (part) => notationOf(part) ?? codeStyle.text(part) })
+    : jsonText(value);
+
+/** Formats plain data in the exercise's notation or as JSON, truncated for a message. */
 export function dataText(value: Data): string {
-  return truncate(JSON.stringify(value) ?? "nothing", maxTextLength);
+  return truncate(fullText(value), maxTextLength);
 }
 
 /** Like `sameData`, but either value may be undefined. */
@@ -28,9 +37,11 @@ export interface Difference {
 
 export function differenceOf(expected: Data, actual: Data, path = ""): Difference {
   const place = path === "" ? "" : `, at ${path}`;
-  const [expectedJson = "nothing", actualJson = "nothing"] = [expected, actual].map((value) => JSON.stringify(value));
-  if (Math.max(expectedJson.length, actualJson.length) <= maxTextLength)
-    return { place, expected: expectedJson, happened: actualJson };
+  // A notation may leave out the very part that differs.
+  const format = fullText(expected) === fullText(actual) ? jsonText : fullText;
+  const [expectedText, actualText] = [format(expected), format(actual)];
+  if (Math.max(expectedText.length, actualText.length) <= maxTextLength)
+    return { place, expected: expectedText, happened: actualText };
   if (Array.isArray(expected) && Array.isArray(actual)) {
     const index = firstDifferent(expected, actual);
     return differenceOf(expected[index] as Data, actual[index] as Data, `${path}[${index}]`);
@@ -43,10 +54,10 @@ export function differenceOf(expected: Data, actual: Data, path = ""): Differenc
     if (name !== undefined)
       return differenceOf(expectedFields.get(name)!, actualFields.get(name)!, `${path}.${name.slice(0, 50)}`);
   }
-  const from = Math.max(0, firstDifferent(expectedJson, actualJson) - 40);
+  const from = Math.max(0, firstDifferent(expectedText, actualText) - 40);
   const excerpt = (text: string): string =>
     `${from > 0 ? "…" : ""}${text.slice(from, from + maxTextLength - 2)}${text.length > from + maxTextLength - 2 ? "…" : ""}`;
-  return { place, expected: excerpt(expectedJson), happened: excerpt(actualJson) };
+  return { place, expected: excerpt(expectedText), happened: excerpt(actualText) };
 }
 
 /** The first index at which two lists differ; the shorter one's length if it is a prefix of the other. */

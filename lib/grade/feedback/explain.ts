@@ -1,8 +1,10 @@
 /** Formats a result as plain text, for terminals and other outputs without pictures. */
-import type { CheckResult, ExerciseResult, ShownRun } from "../result";
+import type { CheckResult, ExerciseResult, Harm, ShownRun } from "../result";
 import { evidenceLines } from "../../labs/story/text";
 import { counted } from "../../text/plural";
-import { isStopped, stageResults, scoreSummary, startedFromText } from "../stages";
+import { hasBrokenIt, isStopped, isUnchecked, stageResults, scoreSummary, startedFromText } from "../stages";
+import { fitted, heightOf } from "./fit";
+import type { ReportPart } from "./fit";
 import { measureHistories, measureText } from "./measures";
 
 export { evidenceLines };
@@ -32,47 +34,108 @@ export interface ExplainOptions {
   readonly diagram?: boolean;
   /** The advice on how to see all of a truncated run. Default: the command that prints it. */
   readonly seeAll?: string;
+  /** The number of lines, of 100 columns, to which `explainResult` shortens a failure. Default: no limit. */
+  readonly maxLines?: number;
 }
 
 type Settings = Required<ExplainOptions>;
 
-/** Formats an exercise's result: a line for each check, and the first that failed in full. */
+/** Formats an exercise's result: the harm if one was found, one failure in full, and a line for each check. */
 export function explainResult(result: ExerciseResult, options: ExplainOptions = {}): string {
-  const { id, title, checks, problems, typeErrors, printed, difference } = result;
+  const { id, title, problems } = result;
   const settings = withDefaults(options, `distlab check ${id} --full`);
-  const { emphasis } = settings;
-  const heading = `${emphasis.strong(title)}  ${scoreSummary(result)}  ${emphasis.quiet(id)}`;
-  const lines = [heading, ...problems.map((problem) => `  ${emphasis.bad("!")} ${problem}`)];
-  lines.push(...startedFromText(result).map((line) => `  ${line}`));
-  // Skip checks that did not run because of a problem listed above.
-  const failures = failuresToExplain(checks).filter(({ message }) => !problems.includes(message));
-  // A lab's storyboard (the key steps of its failing run) goes first, so that it is visible without scrolling.
-  const leadingFailure = failures[0]?.evidence?.storyboard ? failures.shift() : undefined;
-  if (leadingFailure) lines.push(...failureLines(leadingFailure, settings), "");
-  lines.push(...(result.stages ? stageLines(result, emphasis) : checks.map((check) => checkLine(check, emphasis))));
+  const { emphasis, maxLines, seeAll } = settings;
+  const heading = [
+    `${emphasis.strong(title)}  ${scoreSummary(result)}  ${emphasis.quiet(id)}`,
+    ...(hasBrokenIt(result) ? [`  ${emphasis.good("You did it.")}`] : []),
+    ...problems.map((problem) => `  ${emphasis.bad("!")} ${problem}`),
+    ...startedFromText(result).map((line) => `  ${line}`),
+  ];
+  const [above, below] = result.stages ? labParts(result, settings) : exerciseParts(result, settings);
   const metricLines = measureHistories(result).map((history) => `  ${measureText(history)}`);
-  if (metricLines.length > 0) lines.push("", ...metricLines);
-  for (const check of failures) lines.push("", ...failureLines(check, settings));
-  if (typeErrors.length > 0) lines.push("", "TypeScript says:", ...typeErrors.slice(0, 5).map((error) => `  ${error}`));
-  if (printed.length > 0) lines.push("", "Your code printed:", ...truncateOutput(printed).map((line) => `  ${line}`));
+  const reportWith = (list: readonly string[]): readonly ReportPart[] => [
+    ...heading,
+    ...above,
+    ...list,
+    ...(metricLines.length > 0 ? ["", ...metricLines] : []),
+    ...below,
+    ...closingParts(result, emphasis),
+  ];
+  const whole = reportWith(result.stages ? stageLines(result, emphasis) : checkLines(result, emphasis));
+  if (result.passed || heightOf(whole) <= maxLines) return whole.flat().join("\n");
+  // The list of checks gives way first: the passed ones, and then all.
+  const count = `  ${result.checks.filter(({ passed }) => passed).length} of ${counted(result.checks.length, "check")} passed${seeAllSuffix(seeAll)}`;
+  const failed = result.checks.filter((check) => !check.passed && !isUnchecked(check, problems));
+  const shorter = reportWith([...failed.map((check) => checkLine(check, emphasis, result.isQuick !== true)), count]);
+  return fitted(heightOf(shorter) <= maxLines ? shorter : reportWith([count]), maxLines, seeAllSuffix(seeAll)).join("\n");
+}
+
+/** What stands above the list of checks, and what stands below it. */
+type PartsAround = readonly [above: readonly ReportPart[], below: readonly ReportPart[]];
+
+function exerciseParts(result: ExerciseResult, settings: Settings): PartsAround {
+  const { harm } = result;
+  const { harmful, failure } = openFailures(result);
+  if (failure === undefined) return [[], []];
+  if (harm) {
+    // The story takes the place of a run.
+    const { run, note: _note, ...withoutRun } = failure;
+    const smallCase = failureLines(run && !settings.full ? withoutRun : failure, settings);
+    return [["", ...harmLines(harm, settings.emphasis), "", ...smallCase, ""], []];
+  }
+  if (harmful === undefined) return [[], ["", ...failureLines(failure, settings)]];
+  if (harmful === failure) return [["", ...failureLines(failure, settings), ""], []];
+  const { hint: _hint, ...withoutHint } = harmful;
+  return [["", ...failureLines(withoutHint, settings), "", ...failureLines(failure, settings), ""], []];
+}
+
+function labParts({ checks, problems }: ExerciseResult, settings: Settings): PartsAround {
+  const failures = failuresToExplain(checks).filter(({ message }) => !problems.includes(message));
+  // A storyboard (the key steps of the failing run) goes first, so that it is visible without scrolling.
+  const leading = failures[0]?.evidence?.storyboard ? failures.shift() : undefined;
+  const others = failures.flatMap((check) => ["", ...failureLines(check, settings)]);
+  return [leading ? [...failureLines(leading, settings), ""] : [], others];
+}
+
+/** The heading of a story. */
+export const harmTitle = "What your code does to its users";
+
+function harmLines({ lines, mark, sentence, figure }: Harm, emphasis: Emphasis): readonly ReportPart[] {
+  const moves = numberLines(lines).flatMap((line, index) =>
+    index === mark?.line ? [line, ...mark.text.split(/ (?=The rule )/).map((text, at) => emphasis.bad(`       ${at === 0 ? "↑" : " "} ${text}`))] : [line],
+  );
+  const rows = figure?.split("\n").map((row) => `       ${row}`) ?? [];
+  return [emphasis.strong(`${harmTitle}:`), ...moves, `  ${emphasis.bad(sentence)}`, rows];
+}
+
+function closingParts(result: ExerciseResult, emphasis: Emphasis): readonly ReportPart[] {
+  const { typeErrors, printed, difference } = result;
+  const parts: ReportPart[] = [];
+  if (typeErrors.length > 0) parts.push("", "TypeScript says:", typeErrors.slice(0, 5).map((error) => `  ${error}`));
+  if (printed.length > 0) parts.push("", "Your code printed:", truncateOutput(printed).map((line) => `  ${line}`));
   // `difference` is the closing note after a pass, such as how the reference solution differs from other answers.
   const lead = predictionVerdict(result) ?? emphasis.quiet("And then:");
-  if (difference !== undefined) lines.push("", `${lead} ${difference}`);
-  return lines.join("\n");
+  if (difference !== undefined) parts.push("", `${lead} ${difference}`);
+  return parts;
 }
+
+const checkLines = ({ checks, problems }: ExerciseResult, emphasis: Emphasis): readonly string[] =>
+  checks.map((check) =>
+    isUnchecked(check, problems) && !check.unjudged ? emphasis.quiet(`  – ${check.name}  not checked`) : checkLine(check, emphasis),
+  );
 
 /** Formats each checked stage with its checks, and only the titles of later stages. */
 function stageLines(result: ExerciseResult, emphasis: Emphasis): readonly string[] {
   return stageResults(result).flatMap(({ number, title, state, checks }) => {
     const heading = `  Stage ${number}: ${title}`;
     if (state === "ahead") return [emphasis.quiet(`${heading} · not checked yet`)];
-    const checkLines = checks.flatMap((check) => [
-      isStopped(check)
-        ? emphasis.quiet(`    – ${check.name}  stopped`)
+    const lines = checks.flatMap((check) => [
+      isUnchecked(check, result.problems)
+        ? emphasis.quiet(`    – ${check.name}  ${isStopped(check) ? "stopped" : "not checked"}`)
         : `  ${checkLine(check, emphasis, result.isQuick !== true)}`,
       ...(check.passed && check.note !== undefined ? [`      ${check.note}`] : []),
     ]);
-    return [emphasis.strong(heading), ...checkLines];
+    return [emphasis.strong(heading), ...lines];
   });
 }
 
@@ -86,8 +149,6 @@ export function predictionVerdict({ prediction }: Pick<ExerciseResult, "predicti
 
 /** The longest run that is shown as a second failure. A longer one adds nothing to the first failure's message. */
 const maxRunEvents = 60;
-/** The same limit if the first failure already lists its calls step by step. */
-const maxRunEventsAfterCase = 12;
 
 /**
  * Selects the failures to show in full: the first, since checks go from simple to hard, and the first with a short
@@ -98,10 +159,24 @@ export function failuresToExplain(checks: readonly CheckResult[]): readonly Chec
   // An exception fails every check of a lab's stage, and is reported once.
   const errorFailure = failures.find(({ evidence }) => evidence?.kind === "error");
   if (errorFailure !== undefined) return [errorFailure];
-  const maxEvents = failures[0]?.calls === undefined ? maxRunEvents : maxRunEventsAfterCase;
   // `bundle` holds a run's drawings, and `size` counts its events.
-  const failureWithRun = failures.find(({ run }) => run?.bundle !== undefined && run.size <= maxEvents);
+  const failureWithRun = failures.find(({ run }) => run?.bundle !== undefined && run.size <= maxRunEvents);
   return failures.filter((check) => check === failures[0] || check === failureWithRun);
+}
+
+/** The checks that a report explains, in an exercise without stages. The two may be the same. */
+export interface OpenFailures {
+  /** The check whose run opens the report, if no story does. */
+  readonly harmful?: CheckResult | undefined;
+  /** The check with the small failing case. */
+  readonly failure?: CheckResult | undefined;
+}
+
+export function openFailures({ checks, problems, harm, untouched }: ExerciseResult): OpenFailures {
+  const [first, second = first] = failuresToExplain(checks.filter((check) => !isUnchecked(check, problems)));
+  if (harm || untouched || second?.run === undefined || second.kind === "schedule") return { failure: first };
+  // Two runs would tell one failure twice.
+  return { harmful: second, failure: first?.run ? second : first };
 }
 
 const maxPrintedLines = 20;
@@ -113,18 +188,18 @@ function truncateOutput(printed: readonly string[]): readonly string[] {
 /** Formats one check's result. */
 export function explainCheck(check: CheckResult, options: ExplainOptions = {}): string {
   const settings = withDefaults(options, "");
-  if (!check.passed) return failureLines(check, settings).join("\n");
+  if (!check.passed) return failureLines(check, settings).flat().join("\n");
   const { run } = check;
   const seedRunLines =
     run === undefined || check.seed === undefined
       ? []
       : ["", ...runLines(run, `The run of seed ${check.seed}:`, settings)];
   const noteLines = check.note === undefined ? [] : [`    ${check.note}`];
-  return [checkLine(check, settings.emphasis), ...noteLines, ...seedRunLines].join("\n");
+  return [checkLine(check, settings.emphasis), ...noteLines, ...seedRunLines].flat().join("\n");
 }
 
 function withDefaults(options: ExplainOptions, seeAll: string): Settings {
-  return { emphasis: noEmphasis, full: false, diagram: true, seeAll, ...options };
+  return { emphasis: noEmphasis, full: false, diagram: true, seeAll, maxLines: Infinity, ...options };
 }
 
 function checkLine(
@@ -139,14 +214,15 @@ function checkLine(
   return `  ${mark} ${name}  ${emphasis.quiet(facts.join(" · "))}`.trimEnd();
 }
 
-function failureLines(check: CheckResult, settings: Settings): readonly string[] {
+function failureLines(check: CheckResult, settings: Settings): readonly ReportPart[] {
   // Only a lab's failure has `evidence`.
   if (check.evidence) return labFailureLines(check, settings);
   const { name, message, run, replay, hint } = check;
   const { emphasis } = settings;
-  const lines = [`${emphasis.bad("✗")} ${emphasis.strong(name)}`, `  ${message}`];
+  const lines: ReportPart[] = [`${emphasis.bad("✗")} ${emphasis.strong(name)}`, `  ${message}`];
   lines.push(...expectation(check).map((line) => `  ${line}`));
-  lines.push(...caseLines(check).map((line) => (line === "" ? line : `  ${line}`)));
+  if (check.note !== undefined) lines.push([`  ${check.note}`]);
+  if (check.calls !== undefined) lines.push("", `  ${callsTitle}:`, check.calls.map((line) => (line === "" ? line : `  ${line}`)));
   if (run !== undefined) {
     lines.push("", ...runLines(run, runTitle(run, check.kind), settings));
     if (replay !== undefined) {
@@ -158,10 +234,10 @@ function failureLines(check: CheckResult, settings: Settings): readonly string[]
 }
 
 /** Formats a lab's failure: its key steps, and with `full` also the whole run. */
-function labFailureLines(check: CheckResult, settings: Settings): readonly string[] {
+function labFailureLines(check: CheckResult, settings: Settings): readonly ReportPart[] {
   const { name, stage, message, evidence, seed, run, hint, replay } = check;
   const { emphasis, full, seeAll } = settings;
-  const lines = [
+  const lines: ReportPart[] = [
     `${emphasis.bad("✗")} ${emphasis.strong(`Stage ${stage}: ${name}`)}`,
     ...(check.note === undefined ? [] : [`  ${check.note}`]),
     ...evidenceLines(evidence!, message, seed),
@@ -169,7 +245,7 @@ function labFailureLines(check: CheckResult, settings: Settings): readonly strin
   if (hint !== undefined) lines.push(`  ${emphasis.quiet("Hint:")} ${plainHint(hint)}`);
   if (run === undefined) return lines;
   if (full) return [...lines, "", ...runLines(run, "The whole run:", { ...settings, diagram: false })];
-  lines.push(...cutInTheMiddle(printedLines(run), seeAll).map((line) => `  ${line}`));
+  lines.push(cutInTheMiddle(printedLines(run), seeAll).map((line) => `  ${line}`));
   if (seeAll !== "") lines.push(`  ${emphasis.quiet("The whole run:")} ${seeAll}`);
   if (replay !== undefined)
     lines.push("  To replay it in a notebook cell:", ...replay.split("\n").map((line) => `    ${line}`));
@@ -200,17 +276,17 @@ export function expectation({ message, expected, happened }: CheckResult): reado
   ];
 }
 
-function runLines(run: ShownRun, title: string, { full, diagram, seeAll }: Settings): readonly string[] {
-  const lines = [
+function runLines(run: ShownRun, title: string, { full, diagram, seeAll }: Settings): readonly ReportPart[] {
+  const lines: ReportPart[] = [
     `  ${title}`,
     // With `isLaidOut`, the lines are already numbered and formatted.
-    ...(run.isLaidOut === true ? run.lines : full ? numberLines(run.lines) : condenseRunLines(run.lines, seeAll)),
+    (run.isLaidOut === true ? run.lines : full ? numberLines(run.lines) : condenseRunLines(run.lines, seeAll)),
   ];
   const printed = printedLines(run).map((line) => `  ${line}`);
-  if (printed.length > 0) lines.push("", ...(full ? printed : cutInTheMiddle(printed, seeAll)));
+  if (printed.length > 0) lines.push("", (full ? printed : cutInTheMiddle(printed, seeAll)));
   if (!diagram || run.diagram === "") return lines;
   const rows = run.diagram.split("\n").map((line) => `  ${line}`);
-  return [...lines, "", ...(full ? rows : cutInTheMiddle(rows, seeAll))];
+  return [...lines, "", (full ? rows : cutInTheMiddle(rows, seeAll))];
 }
 
 /** Formats the nodes' console output in a run, grouped by step. */

@@ -1,6 +1,6 @@
 /** Converts an exercise's result into notebook outputs for `check`: the text, then a drawing of the failing run. */
 import type { MimeBundle } from "../../draw/drawing";
-import { explainResult, failuresToExplain } from "./explain";
+import { explainResult, failuresToExplain, openFailures } from "./explain";
 import type { ExerciseResult } from "../result";
 
 /** Tags an output as a check's result. It depends on the reader's answer, so comparisons of chapter outputs skip it. */
@@ -14,8 +14,9 @@ export function resultBundles(result: ExerciseResult): readonly MimeBundle[] {
   const { id, score, maxScore, checks } = result;
   const checkTag = { [checkMimeType]: { id, score, maxScore, ...(result.isQuick && { isQuick: true }) } };
   const text = explainResult(result, { diagram: false, seeAll: "the player below" });
-  const runBundle = failuresToExplain(checks).find(({ run: failingRun }) => failingRun?.bundle !== undefined)?.run
-    ?.bundle;
+  const { harmful, failure } = openFailures(result);
+  const explained = result.stages ? failuresToExplain(checks) : [harmful, failure];
+  const runBundle = (result.harm ?? explained.find((check) => check?.run?.bundle)?.run)?.bundle;
   const textBundle = {
     ...checkTag,
     "text/plain": result.isQuick === true ? `${text}\n\n${thoroughCheckHint(id)}` : text,

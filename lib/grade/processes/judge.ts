@@ -7,6 +7,8 @@ import { AnswerError } from "../realm/answer";
 import { caseSteps, storyOrigins } from "../feedback/case-steps";
 import type { Copies } from "../feedback/case-steps";
 import type { Exercise } from "../exercise";
+import { withNotation } from "../feedback/notation";
+import { findHarm } from "../harm/find";
 import type { JudgedAnswer } from "../realm/guest-answer";
 import { withLimits } from "../realm/limited-checks";
 import { TakesTooLong, withTimeLimit, realmAnswer } from "../realm/realm";
@@ -52,7 +54,7 @@ export function judgeScript(
     const failures: Failure[] = [];
     // `drawings` says which failing runs are drawn. `only` and `verdictOf` each name a single check to run;
     // `verdictOf` also skips the explanation.
-    runChecks(timedExercise, answer, {
+    const results = runChecks(timedExercise, answer, {
       seedOffset,
       drawings,
       isQuick,
@@ -67,14 +69,17 @@ export function judgeScript(
       },
     });
     report({ kind: "printed", lines: answer.printed() });
-    if (counted !== undefined && failures.length > 0) {
-      // Announces that all verdicts have been sent.
-      report({ kind: "judged" });
+    const hasCases = counted !== undefined && failures.length > 0;
+    const hasStories = judgement.findsHarm && exercise.harm && unfinished.size === 0 && results.some(({ passed }) => !passed);
+    // Announces that all verdicts have been sent.
+    if (hasCases || hasStories) report({ kind: "judged" });
+    if (hasCases) {
       const finishedFailures = failures.filter(({ name }) => !unfinished.has(name));
-      confinement.withTimeLimit(checkMsMax, () =>
-        reportCases(finishedFailures, { judged: answer, counted: load(counted) }, judgement, report),
-      );
+      const replay = (): void => reportCases(finishedFailures, { judged: answer, counted: load(counted) }, judgement, report);
+      confinement.withTimeLimit(checkMsMax, () => withNotation(exercise.notation, replay));
     }
+    const harm = hasStories && confinement.withTimeLimit(checkMsMax, () => findHarm(exercise, load(script)));
+    if (harm) report({ kind: "harm", harm });
   } catch (error) {
     if (error instanceof AnswerError) report({ kind: "problem", problem: error.message });
     else if (error instanceof TakesTooLong) report({ kind: "unfinished", what: `loading the answer ${error.message}` });

@@ -37,9 +37,9 @@ export function evidenceLines(evidence: LabEvidence, sentence: string, seed: num
 
 function storyboardLines(storyboard: Storyboard): readonly string[] {
   const { subject, steps, frames, ending } = storyboard;
-  const hasTicks = frames.some(({ cells }) => cells.some(({ boxes }) => boxes.some((box) => box?.isCommitted)));
+  const hasCommitted = frames.some(({ cells }) => cells.some(({ boxes }) => boxes.some((box) => box?.isCommitted)));
   const shownCount = frames.filter(({ step }) => step > 0).length;
-  const title = `${shownCount} of ${counted(steps, "step")}${subject && `, concerning ${subject}`}${hasTicks ? " (✓ is committed)" : ""}:`;
+  const title = `${shownCount} of ${counted(steps, "step")}${subject && `, concerning ${subject}`}${hasCommitted ? " (* is committed)" : ""}:`;
   const lines = frames.length === 0 ? [] : [...wrapParagraph(title), ...framesLines(storyboard)];
   if (ending === undefined) return lines;
   // `ending` describes a stall or a flood. `lastFaulty` is the last step with late messages or timers.
@@ -84,7 +84,7 @@ export function framesLines({
 }
 
 const boxText = (box: StoryBox | null): string =>
-  `[${box?.text ?? " "}${box?.detail === undefined ? "" : `, ${box.detail}`}]${box?.isCommitted === true ? "✓" : ""}`;
+  `[${box?.text ?? " "}${box?.detail === undefined ? "" : `, ${box.detail}`}]${box?.isCommitted === true ? "*" : ""}`;
 
 /**
  * Formats one step and its actions. In an abridged frame (`isShort`), the actions follow on the title's line.

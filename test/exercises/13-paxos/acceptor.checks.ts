@@ -10,6 +10,7 @@ import type {
   PaxosOut,
   PaxosState,
 } from "distlab";
+import { acceptorRule, acceptorStories, ballotName, ballotNotation } from "../paxos-stories";
 
 const ballot = (round: number, proposer = "A"): Ballot => ({ round, proposer });
 const holds = (promised: Ballot | null, accepted: PaxosAcceptor["accepted"] = null): PaxosAcceptor => ({
@@ -52,16 +53,13 @@ const restarted = (saved: PaxosAcceptor): PaxosAcceptor => structuredClone(saved
 /** A request; before it, the acceptor may crash and come back with what it had saved when it last replied. */
 type Request = { readonly ballot: Ballot; readonly value?: Data; readonly afterCrash?: true };
 
-/** With a space where the proposer's name begins with a digit. */
-const name = (one: Ballot | undefined): string =>
-  `${one?.round}${/^\d/.test(one?.proposer ?? "") ? " " : ""}${one?.proposer}`;
-
 /** A reply in few words, such as `Promise 2A after "Ann" under 1A`. */
 function inShort(reply: Data): string {
   const { kind, ballot: under, value, accepted } = reply as { [field: string]: Data } & { ballot: Ballot };
-  if (kind === "Accepted") return `${kind} ${JSON.stringify(value)} under ${name(under)}`;
+  if (kind === "Refused") return kind;
+  if (kind === "Accepted") return `${kind} ${JSON.stringify(value)} under ${ballotName(under)}`;
   const before = accepted as PaxosAcceptor["accepted"];
-  return `${kind} ${name(under)} after ${before === null ? "nothing" : `${JSON.stringify(before?.value)} under ${name(before?.ballot)}`}`;
+  return `${kind} ${ballotName(under)} after ${before === null ? "nothing" : `${JSON.stringify(before?.value)} under ${ballotName(before?.ballot)}`}`;
 }
 
 function repliesTo(answer: grading.Answer, requests: readonly Request[]): Data {
@@ -87,7 +85,7 @@ function expectedReplies(requests: readonly Request[]): Data {
 }
 
 const inWords = ({ ballot: { round, proposer }, value, afterCrash }: Request): string =>
-  `${afterCrash ? "crash and restart, " : ""}${value === undefined ? "prepare" : `accept ${JSON.stringify(value)}`} with ballot ${name({ round, proposer })}`;
+  `${afterCrash ? "crash and restart, " : ""}${value === undefined ? "prepare" : `accept ${JSON.stringify(value)}`} with ballot ${ballotName({ round, proposer })}`;
 
 /** The learner's acceptor inside the library's Paxos: its answers go to all learners, its saves beside the proposer's. */
 function members(answer: grading.Answer) {
@@ -115,11 +113,20 @@ export default grading.exercise({
   kind: "write",
   stateless: true,
   exports: ["prepare", "accept"],
+  imports: ["compareBallots"],
+  notation: ballotNotation,
+  harm: {
+    stories: acceptorStories,
+    rule: acceptorRule,
+    describe: ({ effects }) => effects.map(({ kind, value }) => (kind === "save" ? `saves ${grading.codeText(value)}` : `sends ${inShort(value)}`)).join(", then ") || "does not reply",
+  },
   hints: [
-    "Write one function that says whether a ballot is lower than another: by round, and by the proposer's name if the rounds are equal.",
-    "An equal ballot is not lower: a proposer whose request comes twice gets the same reply twice.",
-    "After the acceptor has accepted a value under ballot 5, it must refuse ballot 4. Which field must change for that?",
-    "Both functions refuse a ballot that is lower than `promised`. Otherwise they set `promised` (and `accept` also sets `accepted`), call `out.save(acceptor)`, and only then reply.",
+{ text: "Both rules must refuse a ballot that is lower than `promised`, and then change nothing. `compareBallots` orders ballots by round, as numbers, and then by the proposer's name.", checks: ["promises no ballot", "accepts nothing"] },
+{ text: "An equal ballot is not lower: a proposer whose request comes twice gets the same reply twice.", checks: ["promises no ballot", "accepts nothing"], when: /ballot 10B gets|with ballot 3C/ },
+{ text: "After the acceptor has accepted a value under ballot 5, it must refuse ballot 4. Which field must change for that?", checks: ["rules out lower"], when: /ballot 4A/ },
+"Both functions refuse a ballot that is lower than `promised`. Otherwise they set `promised` (and `accept` also sets `accepted`), call `out.save(acceptor)`, and only then reply.",
+{ text: "The acceptor may crash right after its reply. Update its state, keep what it has accepted, and call `out.save(acceptor)` before `out.send`, every time.", checks: ["a promise says", "rules out lower", "any requests"], when: /saved before|crash and restart/ },
+{ text: "A promise reports the latest vote as it is, with the ballot in which it was accepted, even for a value such as `0`. Each accepted request replaces that vote, and a promise leaves it alone.", checks: ["a promise says", "any requests"] }
   ],
   difference:
     "When it refuses, the reference solution tells the proposer which ballot it has promised. So the proposer can choose a higher one at once.",

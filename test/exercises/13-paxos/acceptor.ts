@@ -4,7 +4,8 @@
  * Write the two rules of a Paxos acceptor. Its state has two fields, which are `null` at first:
  * - `acceptor.promised`: the highest ballot that it has promised;
  * - `acceptor.accepted`: the last value that it accepted, with its ballot, `{ ballot, value }`.
- * A ballot is `{ round, proposer }`. Ballots are ordered by round, and then by the proposer's name.
+ * A ballot is `{ round, proposer }`. Ballots are ordered by round, and then by the proposer's name. You may import
+ * `compareBallots` from "distlab", as the chapter does.
  *
  * - `prepare`: unless it has promised or accepted a higher ballot, the acceptor promises this one. It replies
  *   `{ kind: "Promise", ballot, accepted }`, where `accepted` is what it has accepted so far.

@@ -1,6 +1,7 @@
 /** Judges `13-paxos/learner`: what must be counted, and what must not. */
 import { grading } from "distlab";
 import type { AcceptanceHeard, AcceptedValue, Ballot, Data } from "distlab";
+import { ballotNotation } from "../paxos-stories";
 
 const heard = (from: string, round: number, value: string, proposer = "A"): AcceptanceHeard => ({
   from,
@@ -39,6 +40,8 @@ export default grading.exercise({
   kind: "write",
   stateless: true,
   exports: ["chosen"],
+  imports: ["compareBallots"],
+  notation: ballotNotation,
   hints: [
     "Group the messages by ballot: both the round and the proposer must be equal.",
     "For each ballot, count the different acceptors, and compare with the number of all acceptors.",

@@ -1,6 +1,7 @@
 /** Judges `13-paxos/multi-paxos-log`: slots in order, out of order, again, and empty. */
 import { grading } from "distlab";
 import type { Data } from "distlab";
+import { ballotNotation } from "../paxos-stories";
 
 type Told = readonly [slot: number, command: string | null];
 
@@ -15,6 +16,8 @@ export default grading.exercise({
   kind: "write",
   stateless: true,
   exports: ["createLog"],
+  imports: ["compareBallots"],
+  notation: ballotNotation,
   hints: [
     "Keep each command under the number of its slot, and remember which slot comes next.",
     "When the next slot becomes known, the slots after it may already be known. Apply all of them, up to the first one that is missing.",

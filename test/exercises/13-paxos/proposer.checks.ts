@@ -1,6 +1,7 @@
 /** Judges `13-paxos/proposer`: the cases that decide, and then promises as they can occur. */
 import { compareBallots, grading } from "distlab";
 import type { AcceptedValue, Ballot, Data, PromiseHeard, WaitingProposer } from "distlab";
+import { ballotNotation, proposerStories } from "../paxos-stories";
 
 const ballot = (round: number, proposer = "A"): Ballot => ({ round, proposer });
 const asked = ballot(9, "C");
@@ -50,11 +51,20 @@ export default grading.exercise({
   kind: "write",
   stateless: true,
   exports: ["proposal"],
+  imports: ["compareBallots"],
+  notation: ballotNotation,
+  harm: {
+    stories: proposerStories,
+    rule: { proposal: byTheBook },
+    describe: ({ result }) => (result === null ? "waits" : `proposes ${grading.codeText((result as { value: Data }).value)}`),
+  },
   hints: [
-    "First work out which promises count: only those for this ballot, and only one per acceptor.",
-    "More than half of all acceptors must have promised. Two of four are not enough.",
-    "Then look at what these acceptors had accepted. Only the ballots matter, not how many acceptors name a value, nor which promise came first.",
-    "Keep the promises whose round and proposer are those of `ballot`, and count their senders with a `Set`. With a majority, return the value accepted under the highest ballot (by round, then by name), or `own` if nothing was accepted.",
+{ text: "First work out which promises count: only those for this ballot, and only one per acceptor.", checks: ["promises twice", "another ballot", "any promises"] },
+{ text: "More than half of all acceptors must have promised. Two of four are not enough.", checks: ["from a majority"] },
+{ text: "Then look at what these acceptors had accepted. Only the ballots matter, not how many acceptors name a value, nor which promise came first.", checks: ["never contradicts"] },
+"Keep the promises whose round and proposer are those of `ballot`, and count their senders with a `Set`. With a majority, return the value accepted under the highest ballot (by round, then by name), or `own` if nothing was accepted.",
+{ text: "Compare ballots by round, as numbers, and by the proposer's name if the rounds are equal; `compareBallots` does that. The highest ballot decides, even if only one acceptor reports it.", checks: ["never contradicts"], when: /round 10|from proposer/ },
+{ text: "`0`, `\"\"` and `false` are values like any other. Test for `null`, because `||` and `if (value)` take them for nothing.", checks: ["any promises"], when: /expected \{ value: (?:0|""|false) / }
   ],
   difference:
     "The reference solution compares ballots by round and then by name, and goes through the promises only once.",
@@ -82,29 +92,21 @@ export default grading.exercise({
       name: "an acceptor that promises twice counts once",
       points: 2,
       hint: "How many acceptors have promised in this case?",
-      run: (answer) =>
-        grading.expectEqual(
-          [
-            proposes(answer, [promise("A"), promise("A")]),
-            proposes(answer, [promise("A"), promise("A"), promise("B")]),
-          ],
-          [null, { value: "own" }],
-          "the proposals after A's promise has come twice, and after B's promise, too",
-        ),
+      run(answer) {
+        const twice = [promise("A"), promise("A")];
+        grading.expectEqual(proposes(answer, twice), null, "the proposal after A's promise has come twice");
+        grading.expectEqual(proposes(answer, [...twice, promise("B")]), { value: "own" }, "the proposal after A's promise has come twice, and B's once");
+      },
     }),
     grading.example({
       name: "promises for another ballot do not count",
       points: 1,
       hint: "Which ballot is each of these promises for?",
-      run: (answer) =>
-        grading.expectEqual(
-          [
-            proposes(answer, [promise("A"), promise("B", "Ann", ballot(1), ballot(8, "C"))]),
-            proposes(answer, [promise("A"), promise("C")]),
-          ],
-          [null, { value: "own" }],
-          "the proposals in round 9 after A has promised round 9 and B only round 8, and after A and C have promised round 9",
-        ),
+      run(answer) {
+        const late = promise("B", "Ann", ballot(1), ballot(8, "C"));
+        grading.expectEqual(proposes(answer, [promise("A"), late]), null, "the proposal for 9C after A has promised 9C, and B only 8C");
+        grading.expectEqual(proposes(answer, [promise("A"), promise("C")]), { value: "own" }, "the proposal for 9C after A and C have promised it");
+      },
     }),
     grading.example({
       name: "the proposer never contradicts a value that may have been chosen",
@@ -112,11 +114,8 @@ export default grading.exercise({
       hint: "Which of these values may have been chosen already?",
       run(answer) {
         const two = [promise("A", "Ann", ballot(3)), promise("B", "Bob", ballot(5))];
-        grading.expectEqual(
-          [proposes(answer, two), proposes(answer, two.toReversed())],
-          [{ value: "Bob" }, { value: "Bob" }],
-          "the proposals if A had accepted Ann in round 3 and B Bob in round 5, in either order",
-        );
+        for (const promises of [two, two.toReversed()])
+          grading.expectEqual(proposes(answer, promises), { value: "Bob" }, "the proposal if A had accepted Ann under 3A, and B Bob under 5A");
         const late = [promise("A", "Ann", ballot(9), ballot(11)), promise("B", "Bob", ballot(10), ballot(11))];
         grading.expectEqual(
           asks(answer, { ballot: ballot(11), own: "own", acceptors: ["A", "B", "C"], promises: late }),
@@ -166,6 +165,7 @@ export default grading.exercise({
         const twice = promises.flatMap((one) => (random.chance(0.8) ? [one] : [one, one]));
         return [{ ballot: current, own: random.pick(["own", 0, "", false]), acceptors, promises: twice }];
       },
+      describe: ([waiting]) => `the proposal for ballot ${grading.codeText(waiting.ballot)}`,
       expected: byTheBook,
       call: (answer, [waiting]) => asks(answer, waiting),
     }),

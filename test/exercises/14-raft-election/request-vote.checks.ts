@@ -2,6 +2,7 @@
 import { crash, electionSafety, grading, raftElectionHandlers, raftElectionWith, sometimes } from "distlab";
 import type { Data, Property, RaftElectionState, RequestVote, RequestVoteAnswer, World } from "distlab";
 import { anyRequest, anyServer, electionConfig, savedBeforeReply, serverText, timersAfter } from "../election-cases";
+import { raftStories } from "../raft-stories";
 
 type Rule = RequestVoteAnswer["requestVote"];
 type Case = [state: RaftElectionState, request: RequestVote, candidate: string];
@@ -60,6 +61,17 @@ function generated(
   });
 }
 
+/** What a voter has done, for the decisive call of a story. */
+function voteText({ args: [state], effects }: grading.StoryCall): string {
+  const steps = effects.map(({ kind, value }) => {
+    const { voteGranted, currentTerm, votedFor } = value as { readonly [field: string]: Data };
+    if (kind === "send") return voteGranted === true ? "grants the vote" : "refuses";
+    return votedFor ? `saves its vote for ${votedFor}` : `saves term ${currentTerm}`;
+  });
+  const after = state as RaftElectionState;
+  return `${steps.join(", ") || "sends nothing"}, and ends as a ${after.role} in term ${after.currentTerm}`;
+}
+
 const someoneLeads: Property = sometimes("a leader is elected", (world: World) =>
   world.nodes.some((node) => (world.state(node) as RaftElectionState | null)?.role === "leader"),
 );
@@ -68,10 +80,14 @@ export default grading.exercise({
   kind: "write",
   stateless: true,
   exports: ["requestVote"],
+  harm: { stories: raftStories("requestVote"), rule: { requestVote: raftElectionHandlers.requestVote }, describe: voteText },
   hints: [
-    "Begin with the term. What must the server forget when it hears of a higher one?",
-    "Compare the logs by the *term* of their last entry first. Their lengths count only if these terms are equal.",
-    "Work in this order: adopt a higher term (reset `role`, `votedFor` and, if you like, `votesGranted`, then save); decide; record the vote and save it; reply.",
+{ text: "Begin with the term. A higher one is adopted even if the vote is refused. Which role does the server have then, and what must it forget?", checks: ["a higher term is adopted", "saved before the reply"] },
+{ text: "Compare the logs by the *term* of their last entry first. Their lengths count only if these terms are equal.", checks: ["later last term"] },
+"Work in this order: adopt a higher term (reset `role`, `votedFor` and, if you like, `votesGranted`, then save); decide; record the vote and save it; reply.",
+{ text: "Restart the election timer when you give a vote, and not when you refuse. Only a leader that steps down needs more: it cancels its heartbeats, and sets the election timer that it did not have.", checks: ["the first candidate", "a higher term is adopted", "only a vote restarts"], when: /timer|heartbeats/ },
+{ text: "The server may crash right after its reply. Save every change of `currentTerm` or `votedFor` before `out.send`, also when you refuse.", checks: ["saved before the reply", "two candidates"], when: /saved before|lead/ },
+{ text: "Vote only if the request has the server's current term, `votedFor` is empty or already this candidate, and the log is at least as up to date. Record the vote in `votedFor`. An older term changes nothing, and the reply has the server's own term.", checks: ["the first candidate", "from an old term", "any candidate"] }
   ],
   difference:
     "The reference solution also replies when it refuses, so that a candidate of an old term learns the new one.",
@@ -133,7 +149,7 @@ export default grading.exercise({
       },
     }),
     grading.example({
-      name: "a candidate from an old term gets no vote, and learns the new term",
+      name: "a candidate from an old term gets no vote, and any reply has the new term",
       points: 1,
       hint: "Which of the two is out of date, and how does it find out?",
       run(answer) {

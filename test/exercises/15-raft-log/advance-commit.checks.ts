@@ -1,7 +1,8 @@
 /** Judges `15-raft-log/advance-commit`: the cases that matter, then any leader against the rule of figure 2. */
 import { grading } from "distlab";
 import type { CountingLeader, Data, LogEntry, Random } from "distlab";
-import { anyLength, anyTerms, logText } from "../log-cases";
+import { anyLength, anyTerms, logNotation, logText } from "../log-cases";
+import { raftStories } from "../raft-stories";
 
 const names = ["A", "B", "C", "D", "E"];
 const logOf = (terms: readonly number[]): LogEntry[] =>
@@ -50,24 +51,28 @@ function anyLeader(random: Random): [CountingLeader] {
   return [{ ...begun, commitIndex: random.chance(0.7) ? random.index(older + 1) : byTheBook(begun) }];
 }
 
-function leaderText({ self, currentTerm, log, commitIndex, matchIndex }: CountingLeader): string {
-  return `${self} leads term ${currentTerm} with ${logText(log)}; matchIndex ${JSON.stringify(matchIndex)}, commitIndex ${commitIndex}`;
-}
+const leaderText = ({ currentTerm, log }: CountingLeader): string =>
+  `the commit index of a leader of term ${currentTerm} with the log ${logText(log)}`;
 
 function expectIndex(answer: grading.Answer, given: CountingLeader, expected: number): void {
   const happened: Data = answer.call("advanceCommit", given);
-  grading.expectEqual(happened, expected, `the new commit index, where ${leaderText(given)}`);
+  grading.expectEqual(happened, expected, leaderText(given));
 }
 
 export default grading.exercise({
   kind: "write",
   stateless: true,
   exports: ["advanceCommit"],
+  notation: logNotation,
+  harm: { stories: raftStories("advanceCommit"), rule: { advanceCommit: byTheBook }, describe: ({ result }) => (result === 0 ? "commits nothing" : `commits up to entry ${String(result)}`) },
   hints: [
-    "Sort the members' indices as numbers, the highest first. Where in this list is the highest index that a majority of the members has reached?",
-    "With five members, three have reached the third highest index. With four members, the answer is the third highest too: two of four are not a majority.",
-    "Figure 8: an entry from an older term is not safe just because a majority holds it. An entry from the leader's own term is, and it makes all entries before it safe.",
-    "Use `log.length` as the leader's own index, and sort with `(a, b) => b - a`. Take the log index at position `Math.floor(members.length / 2)` of the sorted list. Return it if it is above `commitIndex` and its entry is from `currentTerm`; otherwise return `commitIndex`.",
+{ text: "Sort the members' indices as numbers, the highest first. Where in this list is the highest index that more than half of the members have reached? The leader counts once.", checks: ["three of five", "any leader"] },
+{ text: "With five members, three have reached the third highest index. With four members, the answer is the third highest too: two of four are not a majority.", checks: ["three of five", "two of four"] },
+{ text: "Figure 8: an entry from an older term is not safe just because a majority holds it. An entry from the leader's own term is, and it makes all entries before it safe.", checks: ["could replace", "own term"] },
+"Use `log.length` as the leader's own index, and sort with `(a, b) => b - a`. Take the log index at position `Math.floor(members.length / 2)` of the sorted list. Return it if it is above `commitIndex` and its entry is from `currentTerm`; otherwise return `commitIndex`.",
+{ text: "What is committed stays committed, even if `matchIndex` is behind. Never return less than `commitIndex`.", checks: ["never goes down"] },
+{ text: "The leader is one of `members`, so count it exactly once. It holds `log.length` entries, whatever `matchIndex` says about it.", checks: ["counts once"] },
+{ text: "Which entry's term do you test? It must be the entry that you commit, and entry n is `log[n - 1]`.", checks: ["own term", "any leader"], when: /\[term (\d+)\][^;]*\[term (?!\1\])/ }
   ],
   difference: "The reference solution sorts the indices once. Trying each index in turn works just as well.",
   checks: [

@@ -1,13 +1,17 @@
 /** Judges `15-raft-log/append-entries`: each rule by itself, then any follower and any message of a leader. */
 import { grading } from "distlab";
 import type { AppendRequest, AppendResult, Data, LogEntry, LogServer, Random } from "distlab";
-import { anyLength, anyTerms, logText } from "../log-cases";
+import { anyLength, anyTerms, logNotation, logText } from "../log-cases";
+import { raftStories } from "../raft-stories";
 
 /** Entries by their terms: `entries("112")` are the first three of a log, the last of term 2. */
 const entries = (terms: string, first = 1): LogEntry[] =>
   [...terms].map((term, place) => ({ term: Number(term), command: `x${first + place}` }));
 
-const terms = (log: readonly LogEntry[]): string => log.map(({ term }) => term).join("");
+const termsOf = (log: readonly LogEntry[]): Data => log.map(({ term }) => ({ term }));
+
+const expectLog = ({ log }: LogServer, terms: string, when: string): void =>
+  grading.expectEqual(termsOf(log), termsOf(entries(terms)), `the log ${when}`);
 
 const follower = (log: string, commitIndex = 0): LogServer => ({ currentTerm: 3, log: entries(log), commitIndex });
 
@@ -74,7 +78,7 @@ function outcome([before, request]: Case, { server, success }: AppendResult): Da
   return {
     success,
     term: server.currentTerm,
-    log: logText(log),
+    log: termsOf(log),
     commands: log.map(({ command }) => command).join(" "),
     commitIndex: isSafe ? right.commitIndex : server.commitIndex,
   };
@@ -85,10 +89,21 @@ export default grading.exercise({
   stateless: true,
   exports: ["appendEntries"],
   pure: ["appendEntries"],
+  notation: logNotation,
+  harm: {
+    stories: raftStories("appendEntries"),
+    rule: { appendEntries: byTheBook },
+    describe({ result }) {
+      const { success, server } = result as AppendResult;
+      return `${success ? "accepts" : "refuses"} in term ${server.currentTerm}, with ${logText(server.log)} and commitIndex ${server.commitIndex}`;
+    },
+  },
   hints: [
-    "Ask four questions in this order. Is the leader's term old? Does the log have the entry before the new ones? Which of the new entries does it already have? What is known to be committed?",
-    "Remove entries only if there is a conflict: the same index, a different term. Then remove everything from there on.",
-    "The request confirms the log only up to `prevLogIndex + entries.length`. So it cannot commit any entry after that index.",
+"Ask four questions in this order. Is the leader's term old? Does the log have the entry before the new ones? Which of the new entries does it already have? What is known to be committed?",
+{ text: "Compare each new entry with the log, and add only what is missing. Remove entries only if there is a conflict: the same index, a different term. Then remove everything from there on.", checks: ["conflicts is removed", "a late message", "any follower"] },
+{ text: "The request confirms the log only up to `prevLogIndex + entries.length`. So it cannot commit any entry after that index. A refused request commits nothing, and `commitIndex` never falls.", checks: ["the commit index rises", "any follower"], when: /commitIndex/ },
+{ text: "Entry n is `log[n - 1]`. Unless `prevLogIndex` is 0, the follower needs an entry there whose term equals `prevLogTerm`. All new entries go after it, into a copy of the log.", checks: ["new entries are appended", "a follower without"] },
+{ text: "Compare the terms first. A lower term is refused, and changes nothing. A higher one belongs in every server that you return, also with a refusal.", checks: ["older term", "higher term"] }
   ],
   difference: "The reference solution keeps the old array if nothing changes. A real server then has nothing to save.",
   checks: [
@@ -99,11 +114,8 @@ export default grading.exercise({
       run(answer) {
         const request = { prevLogIndex: 2, prevLogTerm: 1, entries: entries("33", 3) };
         const { server, success } = ask(answer, follower("11"), request);
-        grading.expectEqual(
-          [terms(server.log), success],
-          ["1133", true],
-          "the terms in the log and `success`, for a log with terms 1, 1 and new entries with terms 3, 3 after entry 2",
-        );
+        expectLog(server, "1133", "after entries 3 and 4 arrive");
+grading.expectEqual(success, true, "`success`, after entries 3 and 4 arrive");
       },
       largeCase(answer) {
         const { server } = ask(answer, follower("11"), {
@@ -124,11 +136,8 @@ export default grading.exercise({
       hint: "Does the follower's log agree with the leader's at `prevLogIndex`?",
       run(answer) {
         const missing = ask(answer, follower("1"), { prevLogIndex: 2, prevLogTerm: 1, entries: entries("3", 3) });
-        grading.expectEqual(
-          [terms(missing.server.log), missing.success],
-          ["1", false],
-          "the terms in the log and `success`, when entry 2 is missing",
-        );
+        grading.expectEqual(missing.success, false, "`success`, when entry 2 is missing");
+expectLog(missing.server, "1", "when entry 2 is missing");
         const other = ask(answer, follower("12"), { prevLogIndex: 2, prevLogTerm: 1, entries: entries("3", 3) });
         grading.expectEqual(other.success, false, "`success`, when entry 2 has term 2 and the request says term 1");
         const older = ask(answer, follower("11"), { prevLogIndex: 2, prevLogTerm: 2, entries: entries("3", 3) });
@@ -144,11 +153,11 @@ export default grading.exercise({
       run(answer) {
         const old = { term: 2, prevLogIndex: 1, prevLogTerm: 1, entries: entries("2", 2), leaderCommit: 2 };
         const { server, success } = ask(answer, follower("11"), old);
-        grading.expectEqual(
-          [server.currentTerm, terms(server.log), server.commitIndex, success],
-          [3, "11", 0, false],
-          "currentTerm, the terms in the log, commitIndex and `success` of a follower in term 3 after a request from term 2",
-        );
+        const when = "of a follower in term 3 after a request from term 2";
+grading.expectEqual(success, false, `\`success\` ${when}`);
+expectLog(server, "11", when);
+grading.expectEqual(server.currentTerm, 3, `currentTerm ${when}`);
+grading.expectEqual(server.commitIndex, 0, `commitIndex ${when}`);
         const current = ask(answer, follower("11"), { prevLogIndex: 2, prevLogTerm: 1 });
         grading.expectEqual(current.success, true, "`success` of a heartbeat from the follower's own term");
       },
@@ -170,17 +179,9 @@ export default grading.exercise({
       hint: "Compare the two logs index by index. Which of the follower's entries can the leader not have?",
       run(answer) {
         const { server } = ask(answer, follower("1222"), { prevLogIndex: 1, prevLogTerm: 1, entries: entries("3", 2) });
-        grading.expectEqual(
-          terms(server.log),
-          "13",
-          "the terms in a log with terms 1, 2, 2, 2, after entry 2 arrives with term 3",
-        );
+        expectLog(server, "13", "after entry 2 arrives with term 3");
         const second = ask(answer, follower("1222"), { entries: entries("13") }).server;
-        grading.expectEqual(
-          terms(second.log),
-          "13",
-          "the terms in a log with terms 1, 2, 2, 2, after entries 1 and 2 arrive with terms 1 and 3",
-        );
+        expectLog(second, "13", "after entries 1 and 2 arrive with terms 1 and 3");
       },
     }),
     grading.example({
@@ -190,11 +191,8 @@ export default grading.exercise({
       run(answer) {
         const late = { prevLogIndex: 1, prevLogTerm: 1, entries: entries("1", 2) };
         const { server, success } = ask(answer, follower("1133"), late);
-        grading.expectEqual(
-          [terms(server.log), success],
-          ["1133", true],
-          "the terms in the log and `success`, for a log with terms 1, 1, 3, 3 and a late message that contains entry 2 again",
-        );
+        expectLog(server, "1133", "after entry 2 arrives again");
+grading.expectEqual(success, true, "`success`, after entry 2 arrives again");
       },
     }),
     grading.example({
@@ -229,11 +227,7 @@ export default grading.exercise({
       input: anyMessage,
       expected: (...given) => outcome(given, byTheBook(...given)),
       call: (answer, given) => outcome(given, answer.call("appendEntries", ...given) as unknown as AppendResult),
-      describe: ([
-        { currentTerm, log, commitIndex },
-        { term, prevLogIndex, prevLogTerm, entries: sent, leaderCommit },
-      ]) =>
-        `the follower: term ${currentTerm}, ${logText(log)}, commitIndex ${commitIndex}. The request: term ${term}, prevLogIndex ${prevLogIndex}, prevLogTerm ${prevLogTerm}, ${logText(sent, prevLogIndex + 1)}, leaderCommit ${leaderCommit}`,
+      describe: ([{ log }]) => `a follower with the log ${logText(log)}`,
     }),
   ],
 });

@@ -230,6 +230,7 @@ export default grading.exercise({
   kind: "write",
   stateless: true,
   exports: ["apply", "reads"],
+  imports: ["readValue"],
   hints: [
     "Begin with the four kinds of operation, without sessions: the first check asks for no more.",
     "Before you apply a command, look at `machine.sessions[client]`. If it has this serial number, it has the result too. If it has a higher one, the command is a late copy.",

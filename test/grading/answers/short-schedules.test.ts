@@ -55,7 +55,7 @@ test("the checks of a schedule find it under any name, and say that name", () =>
   });
   const messages = (moves: readonly object[]) =>
     grading.runChecks(exercise, grading.directAnswer({ moves })).map(({ message }) => message);
-  const unbroken = "the length of moves counts only if the moves break the protocol";
+  const unbroken = "was not checked, because the length of moves counts only if the moves break the protocol";
   expect(messages([{ kind: "timer", node: "A", timer: "election" }])).toEqual(["as expected", unbroken]);
   expect(messages([{ kind: "crash", node: "A" }])[0]).toBe('moves[0].kind is "crash"; it must be timer');
   expect(messages([{ kind: "timer", node: "A", timer: "none" }])[0]).toMatch(/^moves\[0\]/);

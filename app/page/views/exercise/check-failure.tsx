@@ -1,7 +1,7 @@
 /** The explanation of a failed check, with its failing case or run. It is loaded when a check first fails. */
 import type { ComponentChildren, JSX } from "preact";
 import { useRef, useState } from "preact/hooks";
-import { callsTitle, expectation, condenseRunLines } from "../../../../lib/grade/feedback/explain";
+import { callsTitle, harmTitle, expectation, condenseRunLines } from "../../../../lib/grade/feedback/explain";
 import type { MimeBundle } from "../../../notebook/notebook";
 import type { ExerciseResult } from "../../client/course";
 import { InlineMarkdown } from "../../output/inline-markdown";
@@ -87,18 +87,58 @@ export function FailingCaseText({
   );
 }
 
+function Drawing({ bundle, chapter, cellId }: CellContext & { readonly bundle: object }): JSX.Element {
+  // `settlement` is only for outputs with a prediction question: it is the correct answer.
+  const context = { cellId, folder: chapter.folder, executionCount: null, settlement: null, onGoToError: () => {} };
+  return <MimeBundleOutput data={bundle as MimeBundle} context={context} />;
+}
+
+/** The story that opens a result: the harm, the moves that lead to it, and their narrated run. */
+export function HarmStory({ harm, chapter, cellId }: CellContext & { readonly harm: NonNullable<ExerciseResult["harm"]> }): JSX.Element {
+  const { sentence, lines, mark, figure, bundle } = harm;
+  return (
+    <div class="harm" role="group" aria-label={harmTitle}>
+      <p class="kicker">{harmTitle}</p>
+      <p class="harm-sentence">{sentence}</p>
+      <ol class="harm-moves">
+        {lines.map((line, index) => (
+          <li key={index}>
+            {line} {index === mark?.line ? <span class="harm-mark bad">{mark.text}</span> : null}
+          </li>
+        ))}
+      </ol>
+      {bundle ? <Drawing bundle={bundle} chapter={chapter} cellId={cellId} /> : figure && <pre tabIndex={0}>{figure}</pre>}
+    </div>
+  );
+}
+
+/** Opens a result that has no story with a run that one of its checks has found. */
+export function HarmfulRun({ check, chapter, cellId }: CellContext & { readonly check: Check }): JSX.Element {
+  return (
+    <div class="harm" role="group" aria-label={harmTitle}>
+      <p class="kicker">{harmTitle}</p>
+      <p class="harm-sentence">
+        <InlineMarkdown text={check.message} />
+      </p>
+      <p class="soft">
+        Found by the check “<span class="check-name">{check.name}</span>”. {check.note}
+      </p>
+      <FailingRun check={check} chapter={chapter} cellId={cellId} />
+      {check.replay === undefined ? null : <ReplayCode code={check.replay} chapter={chapter} cellId={cellId} />}
+    </div>
+  );
+}
+
 /** The failing run as a drawing, as steps beside the learner's code, or as both. `run.bundle` is the drawing. */
 function FailingRun({ check, chapter, cellId }: CellContext & { readonly check: Check }): JSX.Element | null {
   const { kind, run, stepped } = check;
   if (run === undefined) return null;
   const title = runTitle(run.size, kind);
   if (run.bundle === undefined) return stepped?.kind === "run" ? <CaseWithCode {...{ stepped, title }} /> : null;
-  // `settlement` is only for outputs with a prediction question: it is the correct answer.
-  const context = { cellId, folder: chapter.folder, executionCount: null, settlement: null, onGoToError: () => {} };
   const printed = (stepped?.kind === "run" ? stepped.steps : []).flatMap(({ title: step, printed: lines = [] }) =>
     lines.length === 0 ? [] : [step, ...lines.map((line) => `  > ${line}`)],
   );
-  const drawing = <MimeBundleOutput data={run.bundle as MimeBundle} context={context} />;
+  const drawing = <Drawing bundle={run.bundle} chapter={chapter} cellId={cellId} />;
   return (
     <div class="failing-run" role="group" aria-label={runName(kind)}>
       <p class="kicker">{title}</p>
@@ -116,7 +156,7 @@ export function CheckFailure({
   children,
 }: CellContext & { readonly check: Check; readonly children?: ComponentChildren }): JSX.Element {
   const { kind, message, expected, happened, calls, note, run, replay, hint, stepped } = check;
-  // Both kinds are lists of calls. With "retold", the check itself chose them, and they replace the text in `calls`.
+  // Both kinds are lists of calls. With "retold", the check itself chose them.
   const isCaseWithCode = stepped?.kind === "calls" || stepped?.kind === "retold";
   return (
     <div class="failure">
@@ -139,9 +179,7 @@ export function CheckFailure({
       )}
       {children}
       {isCaseWithCode ? <CaseWithCode stepped={stepped} title={callsTitle} /> : null}
-      {calls === undefined || stepped?.kind === "retold" ? null : (
-        <FailingCaseText title={isCaseWithCode ? "The failing case as text" : callsTitle} lines={calls} />
-      )}
+      {calls === undefined || isCaseWithCode ? null : <FailingCaseText title={callsTitle} lines={calls} />}
       {run === undefined || run.bundle !== undefined || stepped?.kind === "run" ? null : (
         <FailingCaseText
           title={runTitle(run.size, kind)}

@@ -1,8 +1,8 @@
 /** The panel below an exercise's editor: the check's result, the failing run, hints and the solution. */
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { predictionVerdict, failuresToExplain } from "../../../../lib/grade/feedback/explain";
-import { isStopped, scoreSummary } from "../../../../lib/grade/stages";
+import { predictionVerdict, openFailures } from "../../../../lib/grade/feedback/explain";
+import { hasBrokenIt, isStopped, isUnchecked, scoreSummary } from "../../../../lib/grade/stages";
 import { splitOpeningComment } from "../../../course/task";
 import type { ExerciseResult, ExerciseState, LastCheck } from "../../client/course";
 import { formatDateTime } from "../../model/dates";
@@ -16,6 +16,8 @@ import { Prose } from "../common/prose";
 import type { CellContext, Check } from "./check-failure";
 
 const CheckFailure = lazyComponent(async () => (await import("./check-failure")).CheckFailure);
+const HarmStory = lazyComponent(async () => (await import("./check-failure")).HarmStory);
+const HarmfulRun = lazyComponent(async () => (await import("./check-failure")).HarmfulRun);
 const Measures = lazyComponent(async () => (await import("./measures")).Measures);
 
 /** A collapsed failure. It is rendered only when opened, since its run is slow to draw. */
@@ -30,9 +32,13 @@ function CollapsedFailure(cellContext: CellContext & { readonly check: Check }):
 }
 
 /** The one failure that is shown open. In a lab there is none, since the workbench shows it above the list. */
-function openFailureOf({ stages, checks, problems }: ExerciseResult): Check | undefined {
-  const [first] = stages === undefined ? failuresToExplain(checks) : [];
-  return first === undefined || isStopped(first) || problems.includes(first.message) ? undefined : first;
+const openFailureOf = (result: ExerciseResult): Check | undefined =>
+  result.stages === undefined ? openFailures(result).failure : undefined;
+
+/** The check whose run stands above the list, because the open failure has only a small case. */
+function leadingRunOf(result: ExerciseResult): Check | undefined {
+  const { harmful, failure } = openFailures(result);
+  return result.stages === undefined && harmful !== failure ? harmful : undefined;
 }
 
 /** What a result is shown with. `hints` stand in its open failure. */
@@ -46,7 +52,8 @@ export function CheckRow({
   ...cellContext
 }: ResultContext & { readonly check: Check }): JSX.Element {
   const { name, passed, points, maxPoints, coverage, note } = check;
-  if (isStopped(check)) return <li class="check soft">{name} · stopped</li>;
+  if (isUnchecked(check, result.problems))
+    return <li class="check soft">{name} · {isStopped(check) ? "stopped" : "not checked"}</li>;
   return (
     <li class={passed ? "check is-right" : "check is-wrong"}>
       <div class="check-line">
@@ -64,7 +71,7 @@ export function CheckRow({
         </span>
       </div>
       {passed && note !== undefined ? <p class="failure">{note}</p> : null}
-      {passed ? null : check === openFailureOf(result) ? (
+      {passed || check === leadingRunOf(result) ? null : check === openFailureOf(result) ? (
         <CheckFailure check={check} {...cellContext}>
           {hints}
         </CheckFailure>
@@ -104,6 +111,7 @@ function PredictionResult({ result }: { result: ExerciseResult }): JSX.Element {
 function GradingResult({ result, ...cellContext }: ResultContext): JSX.Element {
   const { passed, checks, problems, typeErrors, printed, difference } = result;
   const passedSummary = `${checks.filter((check) => check.passed).length} of ${checks.length} checks passed`;
+  const leadingRun = leadingRunOf(result);
   const isPrintedInCase = openFailureOf(result)?.stepped?.steps.some((step) => step.printed !== undefined) === true;
   if (result.prediction !== undefined) return <PredictionResult result={result} />;
   return (
@@ -111,13 +119,15 @@ function GradingResult({ result, ...cellContext }: ResultContext): JSX.Element {
       <p class={passed ? "verdict is-right" : "verdict"}>
         <strong>{scoreSummary(result)}</strong>
         {" · "}
-        {passed ? "everything holds" : passedSummary}
+        {hasBrokenIt(result) ? "You did it" : passed ? "everything holds" : passedSummary}
       </p>
       {problems.map((problem) => (
         <p key={problem} class="bad">
           {problem}
         </p>
       ))}
+      {result.harm ? <HarmStory harm={result.harm} {...cellContext} /> : null}
+      {leadingRun ? <HarmfulRun check={leadingRun} {...cellContext} /> : null}
       <ul class="checks">
         {checks.map((check) => (
           <CheckRow key={check.name} check={check} result={result} {...cellContext} />

@@ -1,0 +1,54 @@
+/** Plays an exercise's stories with a failed answer, and tells the worst. This happens after scoring. */
+import type { Exercise } from "../exercise";
+import { withNotation } from "../feedback/notation";
+import type { Answer } from "../realm/answer";
+import type { Harm } from "../result";
+import { drawStory } from "./draw";
+import { emptyRecord, playStory } from "./story";
+import type { StoryRecord } from "./story";
+import { turningPointOf } from "./turning-point";
+
+const worstFirst: readonly Harm["kind"][] = ["broken promise", "no answer", "error"];
+
+const rankOf = ({ ending }: StoryRecord): number => worstFirst.indexOf(ending!.kind);
+
+const compareStories = (one: StoryRecord, other: StoryRecord): number =>
+  rankOf(one) - rankOf(other) || one.sentences.length - other.sentences.length || one.moves.length - other.moves.length;
+
+/**
+ * The shortest story with the worst kind of harm; undefined if the answer harms nobody in any of them.
+ * @param onError receives what a story or its drawing throws. That part is then left out
+ */
+export function findHarm(
+  { harm: options, notation }: Exercise,
+  answer: Answer,
+  onError: (error: unknown) => void = () => undefined,
+): Harm | undefined {
+  if (options === undefined) return undefined;
+  const tryTo = <Result>(run: () => Result): Result | undefined => {
+    try {
+      return run();
+    } catch (error) {
+      return void onError(error);
+    }
+  };
+  const tell = (): Harm | undefined => {
+    const harmful = options.stories.flatMap((script) => {
+      const record = tryTo(() => playStory(script, answer));
+      // An error before the first sentence says no more than the failing case does.
+      return record?.ending && record.sentences.length > 0 ? [{ script, record }] : [];
+    });
+    const [worst] = harmful.toSorted((one, other) => compareStories(one.record, other.record));
+    if (worst === undefined) return undefined;
+    const { script, record } = worst;
+    const lines = record.sentences.map(({ text }) => text);
+    const point = rankOf(record) === 0 ? tryTo(() => turningPointOf(script, answer, options)) : undefined;
+    const mark = point && { ...point, line: Math.min(point.line, lines.length - 1) };
+    const harm = { ...record.ending!, lines, ...(mark && { mark }) };
+    const illustrated = tryTo(() => playStory(script, answer, { ...emptyRecord(), figures: [] }));
+    const isSame = illustrated?.ending?.sentence === harm.sentence && compareStories(illustrated, record) === 0;
+    return { ...harm, ...tryTo(() => drawStory(isSame ? illustrated : record, harm)) };
+  };
+  // All of this shares one fresh budget of steps.
+  return tryTo(() => withNotation(notation, () => (answer.inOneCheck ? answer.inOneCheck(tell) : tell())));
+}

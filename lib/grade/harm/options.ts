@@ -1,0 +1,23 @@
+/** How an exercise describes its stories. */
+import type { Data } from "../../model/data";
+import type { StoryScript } from "./story";
+
+/** A call of the answer or of the rule that has just returned. */
+export interface StoryCall {
+  readonly name: string;
+  /** The arguments. A handler has already changed its state. */
+  readonly args: readonly unknown[];
+  readonly result: unknown;
+  /** What a handler has saved and sent, in order. */
+  readonly effects: readonly { readonly kind: "save" | "send"; readonly value: Data }[];
+}
+
+/** The stories in which a failed answer is tried. */
+export interface HarmOptions {
+  readonly stories: readonly StoryScript[];
+  /** A right answer, as an object of its exports. It must be able to continue from the state of any right answer. */
+  readonly rule?: object;
+  /** What a call does, in the chapter's terms: "commits up to entry 2". Default: its result, or its effects. */
+  readonly describe?: (call: StoryCall) => string;
+}
+

@@ -1,0 +1,106 @@
+/**
+ * Finds the first call of an answer after which the right rule could no longer have kept the promise. The story is
+ * played again and again, and each time the rule takes over one call earlier.
+ */
+import type { Data } from "../../model/data";
+import { kindOf } from "../../step";
+import { codeText } from "../feedback/call-text";
+import type { Answer, AnyHandler, Handle } from "../realm/answer";
+import { directAnswer } from "../realm/direct";
+import type { HarmOptions, StoryCall } from "./options";
+import { emptyRecord, playStory } from "./story";
+import type { StoryScript } from "./story";
+
+/** The decisive call: the index of the sentence that tells of it, and what it did. */
+export interface TurningPoint {
+  readonly line: number;
+  readonly text: string;
+}
+
+/** Each call costs one more play of the story. */
+const maxCalls = 100;
+
+export function turningPointOf(script: StoryScript, answer: Answer, options: HarmOptions): TurningPoint | undefined {
+  if (options.rule === undefined) return undefined;
+  const { describe = describeCall } = options;
+  const rule = directAnswer(options.rule);
+  const play = (ownCalls: number) => {
+    const record = emptyRecord();
+    const calls: (TurningPoint & { readonly name: string })[] = [];
+    const note = (call: StoryCall): void =>
+      void calls.push({ name: call.name, line: record.sentences.length, text: describe(call) });
+    playStory(script, handOver(answer, rule, { isOwn: () => calls.length < ownCalls, note }), record);
+    return { calls, isBroken: record.ending?.kind === "broken promise" };
+  };
+  const { calls, isBroken } = play(Infinity);
+  for (let index = calls.length - 1; isBroken && index >= Math.max(0, calls.length - maxCalls); index--) {
+    const corrected = play(index);
+    if (corrected.isBroken) continue;
+    const { name, line, text } = calls[index]!;
+    const right = corrected.calls[index]?.text ?? text;
+    const contrast = right === text ? "" : ` The rule ${right}.`;
+    return { line, text: `After this call it is too late: your ${name || "function"} ${text}.${contrast}` };
+  }
+  return undefined;
+}
+
+function describeCall({ result, effects }: StoryCall): string {
+  const parts = effects.map(({ kind, value }) => (kind === "save" ? `saves ${codeText(value)}` : `sends ${kindOf(value)}`));
+  if (result !== undefined) parts.push(`returns ${codeText(result as Data)}`);
+  return parts.join(", then ") || "saves and sends nothing";
+}
+
+interface Switch {
+  /** Whether the next call goes to the answer, and not to the rule. */
+  isOwn(): boolean;
+  note(call: StoryCall): void;
+}
+
+type AnyFunction = (...args: unknown[]) => unknown;
+
+/** An answer whose first calls are the learner's, and whose later calls are the rule's. */
+function handOver(answer: Answer, rule: Answer, { isOwn, note }: Switch): Answer {
+  const methodsOf = (own: Answer | Handle, right: Answer | Handle): Pick<Handle, "call" | "handler"> => ({
+    call(name, ...args) {
+      // The rule gets every call, so that an object of it knows the past when it takes over.
+      const rightResult = right.call(name, ...args);
+      const result = isOwn() ? own.call(name, ...args) : rightResult;
+      note({ name, args, result, effects: [] });
+      return result;
+    },
+    handler<Handler extends AnyHandler>(name: string): Handler {
+      const handler: AnyFunction = (...args) => {
+        const effects: StoryCall["effects"][number][] = [];
+        const result = (isOwn() ? own : right).handler<AnyFunction>(name)(...args.map((one) => watched(one, effects)));
+        note({ name, args, result, effects });
+        return result;
+      };
+      return handler as unknown as Handler;
+    },
+  });
+  const methods = methodsOf(answer, rule);
+  return {
+    ...answer,
+    ...methods,
+    callPure: methods.call,
+    create(name, ...args) {
+      const own = answer.create(name, ...args);
+      const { call, handler } = methodsOf(own, rule.create(name, ...args));
+      return { has: own.has, call, handler, callAll: (calls) => calls.map((one) => call(...one)) };
+    },
+  };
+}
+
+/** If the argument is an `out`, returns one that also lists its saves and sends. */
+function watched(argument: unknown, effects: StoryCall["effects"][number][]): unknown {
+  if (typeof (argument as { readonly send?: unknown } | null)?.send !== "function") return argument;
+  const get = (_target: object, kind: string | symbol): unknown => {
+    const field: unknown = Reflect.get(argument as object, kind);
+    if (typeof field !== "function") return field;
+    return (...args: Data[]): unknown => {
+      if (kind === "save" || kind === "send") effects.push({ kind, value: args[kind === "save" ? 0 : 1]! });
+      return field.apply(argument, args);
+    };
+  };
+  return new Proxy({}, { get });
+}

@@ -1,0 +1,307 @@
+/**
+ * Stories in which a Raft cluster keeps a passenger list, for the exercises of chapters 14 and 15. Harm is judged only
+ * by what clients are told: a confirmed booking must be on every later list.
+ */
+import { figure, grading, raftWith } from "distlab";
+import type { Data, Protocol, RaftState } from "distlab";
+import { listed } from "./story-words";
+
+type Rule = Parameters<typeof grading.raftHandlersFrom>[1];
+
+interface Setting {
+  readonly servers?: string;
+  readonly entriesPerMessage?: number;
+  readonly ownIndexLags?: boolean;
+}
+
+/** Whenever the story fires its timer, a passenger books a seat, or the clerk reads the list. */
+const client = (name: string, servers: readonly string[]): Protocol<{ serial: number }, Data, "ask"> => ({
+  name: "client",
+  start(_self, _saved, out) {
+    out.setTimer("ask", [1, 1]);
+    return { serial: 0 };
+  },
+  onMessage() {},
+  onTimer(state, _timer, out) {
+    const operation = name === "Clerk" ? { kind: "get", key: "list" } : { kind: "append", key: "list", value: `${name} ` };
+    state.serial += 1;
+    out.send(out.choose(servers), { kind: "ClientRequest", serial: state.serial, operation: operation as Data });
+    out.setTimer("ask", [1, 1]);
+  },
+  view: () => ({ role: "client", fields: {} }),
+});
+
+/** How many elections or heartbeats a majority gets for one answer. */
+const patience = 8;
+
+/** The verbs of these stories. A group of servers is written as "BC". */
+class Railway {
+  private readonly servers: readonly string[];
+  private readonly confirmed = new Set<string>();
+
+  constructor(private readonly story: grading.Story, answer: grading.Answer, rule: Rule, setting: Setting) {
+    const { servers = "ABC", entriesPerMessage = 64, ownIndexLags } = setting;
+    const members = (this.servers = [...servers]);
+    const server = raftWith(grading.raftHandlersFrom(answer, rule, ownIndexLags))({ members, entriesPerMessage, reads: "log" });
+    const clients = ["Sam", "Ben", "Clerk"].map((name) => [name, client(name, members)]);
+    story.start({ protocol: Object.fromEntries([...members.map((name) => [name, server]), ...clients]) });
+    story.draw(() => figure.logs({ heading: "index", rows: members.map((name) => this.logRow(name)) }));
+  }
+
+  /** `who` stands up to `tries` times, and only `peers` hear it. A leader restarts first. */
+  elect(who: string, peers: string, tries = 3): this {
+    const restarts = this.leads(who);
+    if (restarts) this.story.restart(who);
+    for (let count = 0; count < tries && !this.leads(who); count++) this.stand(who, peers);
+    return this.say(`${restarts ? `${who} crashes and restarts. ` : ""}${this.electionText(who, peers)}`);
+  }
+
+  /** `who` stands once. The voter crashes after this many effects of its step. */
+  electWithCrash(who: string, voter: string, effectsKept: number): this {
+    const { story } = this;
+    story.fire(who, "election");
+    story.deliver({ from: who, to: voter }, { effectsKept });
+    story.restart(voter);
+    story.deliverAll({ from: voter, to: who });
+    return this.say(`${this.electionText(who, voter)} ${voter} crashes as it answers, and restarts.`);
+  }
+
+  /** A passenger asks a leader for seats, and the entries reach `peers`. */
+  book(name: string, who: string, peers = "", seats = 1): this {
+    if (!this.leads(who)) return this;
+    for (let seat = 0; seat < seats; seat++) this.request(name, who);
+    for (const peer of peers) this.exchange(who, peer, this.termBegan(who));
+    return this.say(`${name} asks ${who} for ${seats === 1 ? "a seat" : `${seats} seats`}. ${who} reaches ${listed(peers)}.`);
+  }
+
+  /** The leader's messages of this term that are still on their way arrive, up to `most` with the replies. */
+  reach(who: string, peer: string, most?: number): this {
+    if (!this.leads(who)) return this;
+    this.exchange(who, peer, this.termBegan(who), most);
+    return this.say(`${who} reaches ${peer}${most === undefined ? "" : " briefly"}. ${this.logLength(peer)}`);
+  }
+
+  /** Like `reach`, but beginning with a new heartbeat. */
+  beat(who: string, peer: string, most?: number): this {
+    const after = this.story.now;
+    if (!this.story.fire(who, "heartbeat")) return this;
+    this.exchange(who, peer, after, most);
+    return this.say(`${who}'s next heartbeat reaches ${peer}. ${this.logLength(peer)}`);
+  }
+
+  /** The network duplicates the leader's oldest waiting request, or else a new heartbeat, and keeps the copy for `late`. */
+  duplicate(who: string, peer: string): this {
+    const filter = { from: who, to: peer, kind: "AppendEntries" };
+    if (this.story.sent(filter).every(({ copies }) => copies === 0)) this.story.fire(who, "heartbeat");
+    this.heldUntil = this.story.deliver(filter, { keepCopy: true })?.sentAt ?? 0;
+    return this;
+  }
+
+  /** Messages up to this move stay on their way. */
+  private heldUntil = 0;
+
+  late(who: string, peer: string): this {
+    if (!this.story.deliver({ from: who, to: peer, kind: "AppendEntries" })) return this;
+    return this.say(`A copy of an earlier request from ${who} reaches ${peer} late. ${this.logLength(peer)}`);
+  }
+
+  restart(who: string): this {
+    this.story.restart(who);
+    return this.say(`${who} crashes and restarts.`);
+  }
+
+  /** A majority is left alone, and the clerk asks for the list. Without a leader, the servers stand in this order. */
+  calm(group: string): this {
+    const { story } = this;
+    const away = this.servers.filter((name) => !group.includes(name));
+    let opening = `Now ${listed(away)} ${away.length > 1 ? "are" : "is"} cut off. `;
+    let asked = "";
+    for (let round = 0, turn = 0; round < patience; round++) {
+      const leader = [...group].find((name) => this.leads(name) && story.timerSetAt(name, "heartbeat") !== undefined);
+      const who = leader ?? group[turn++ % group.length]!;
+      const peers = group.replace(who, "");
+      for (let tries = 0; tries < 2 && !this.leads(who); tries++) this.stand(who, peers);
+      if (!this.leads(who)) continue;
+      if (leader === undefined && opening !== "") {
+        this.say(`${opening}${this.electionText(who, peers)}`);
+        opening = "";
+      }
+      const [after, reign] = [story.now, `${who}${this.stateOf(who).currentTerm}`];
+      if (asked === reign) story.fire(who, "heartbeat");
+      else this.request("Clerk", who);
+      asked = reign;
+      for (const peer of peers) this.exchange(who, peer, after, 8);
+      if (this.readList(`${opening}The clerk asks ${who} for the passenger list`)) return this;
+    }
+    const failure = asked === "" ? "no election is won" : "the clerk's request for the passenger list is not committed";
+    this.say(`${opening}${listed(group)} talk freely for ${patience} rounds, but ${failure}.`);
+    return story.unanswered("A majority is up and can talk, but the clerk gets no answer.");
+  }
+
+  /** `who` cannot win, but its timeout is shorter than that of `peer`, whose timer runs out unless it is restarted. */
+  pester(who: string, peer: string): void {
+    const { story } = this;
+    const [leader] = this.servers.filter((name) => name !== who && name !== peer);
+    story.crash(leader!);
+    this.say(`${leader} crashes. ${who}, which lacks that entry, times out before ${peer}.`);
+    for (let round = 0; round < 3; round++) {
+      const setAt = story.timerSetAt(peer, "election");
+      this.stand(who, peer);
+      if (this.leads(who) || [setAt, undefined].includes(story.timerSetAt(peer, "election"))) return;
+      this.say(`${this.electionText(who, peer)} ${peer} restarts its election timer.`);
+    }
+    story.unanswered(`Only ${peer} can win. As long as ${who} times out first, ${peer} never stands, and nobody can book.`);
+  }
+
+  /** The voter's timer was about to run out when it voted. */
+  electJustInTime(who: string, voter: string): void {
+    const { story } = this;
+    this.elect(who, voter, 1);
+    if (!this.leads(who) || story.timerSetAt(voter, "election") !== 0) return;
+    this.stand(voter, who);
+    if (this.leads(who)) return;
+    this.say(`${voter}'s election timer is still running from before its vote. It fires, and ${who} steps down.`);
+    this.request("Sam", who);
+    this.say(`Sam asks ${who} for a seat, and is turned away.`);
+    story.unanswered("Nothing has failed, but Sam must wait for another election.");
+  }
+
+  private stateOf(who: string): RaftState {
+    return this.story.state<RaftState>(who);
+  }
+
+  private leads(who: string): boolean {
+    return this.stateOf(who).role === "leader";
+  }
+
+  private stand(who: string, peers: string): void {
+    const after = this.story.now;
+    this.story.fire(who, "election");
+    this.story.deliverAll({ among: [who, ...peers], kind: /Vote/, after });
+  }
+
+  private electionText(who: string, peers: string): string {
+    const term = `term ${this.stateOf(who).currentTerm}`;
+    if (this.leads(who)) return `${who} wins ${term} with the ${peers.length > 1 ? "votes" : "vote"} of ${listed(peers)}.`;
+    return `${who} stands for ${term}, reaches ${listed(peers)}, and does not win.`;
+  }
+
+  private logLength(who: string): string {
+    return `${who}'s log now ends at index ${this.stateOf(who).log.chunks.flat().length}.`;
+  }
+
+  /** The move in which `who` last stood. */
+  private termBegan(who: string): number {
+    return this.story.sent({ from: who, kind: "RequestVote" }).at(-1)!.sentAt;
+  }
+
+  private exchange(who: string, peer: string, after: number, most = 12): void {
+    this.story.deliverAll({ among: [who, peer], kind: /Append/, after: Math.max(after, this.heldUntil) }, most);
+  }
+
+  private request(name: string, who: string): void {
+    this.story.fire(name, "ask", { choices: [this.servers.indexOf(who)] });
+    this.story.deliver({ from: name });
+  }
+
+  /** Delivers the replies to a client. @returns the first that is no refusal */
+  private replyTo(name: string): { readonly result: Data } | undefined {
+    const replies = this.story.sent({ to: name }).filter(({ copies }) => copies > 0);
+    this.story.deliverAll({ to: name });
+    return replies.map(({ message }) => message as { done: boolean; result: Data }).find(({ done }) => done);
+  }
+
+  /** Says the sentence, and who has got a confirmation meanwhile. */
+  private say(sentence: string): this {
+    const told = ["Sam", "Ben"].filter((name) => this.replyTo(name) && !this.confirmed.has(name));
+    for (const name of told) this.confirmed.add(name);
+    this.story.say([sentence, ...told.map((name) => `${name} is told: booked.`)].join(" "));
+    return this;
+  }
+
+  private readList(sentence: string): boolean {
+    const reply = this.replyTo("Clerk");
+    if (reply === undefined) return false;
+    const names = new Set(String(reply.result ?? "").split(" ").filter(Boolean));
+    const lost = [...this.confirmed].find((name) => !names.has(name));
+    this.say(`${sentence}. It shows ${listed(names)}.`);
+    if (lost) this.story.broken(`${lost} was told that the seat is his, but his booking is gone.`);
+    return true;
+  }
+
+  private logRow(name: string) {
+    const { log, commitIndex } = this.stateOf(name);
+    const entries = log.chunks.flat().slice(0, 12).map(({ term, command }) => {
+      const tone = (term + 7) % 8;
+      return command ? { text: command.client === "Clerk" ? "read" : command.client, detail: `term ${term}`, tone } : { text: `term ${term}`, tone };
+    });
+    return { name, down: !this.story.isUp(name), entries, committed: commitIndex };
+  }
+}
+
+type Plot = readonly [play: (line: Railway) => unknown, setting?: Setting];
+
+const oneByOne = { entriesPerMessage: 1 };
+
+const forAll: readonly Plot[] = [
+  [(line) => line.calm("AB")],
+  [(line) => line.elect("A", "B").book("Sam", "A", "B").calm("BC")],
+  [(line) => line.elect("A", "B").book("Sam", "A", "B").calm("CB")],
+  // From term 9 to term 10.
+  [(line) => line.elect("A", "", 8).elect("A", "B").book("Sam", "A", "BC").calm("CB")],
+];
+
+const plots: { readonly [Name in Rule]: readonly Plot[] } = {
+  requestVote: [
+    // A shorter log stands, and a longer but older one.
+    [(line) => line.elect("A", "B").reach("A", "C").book("Sam", "A", "B").calm("CB")],
+    [(line) => line.elect("A", "B").book("Ben", "A", "", 2).elect("C", "B").book("Sam", "C", "B").calm("AB")],
+    // Two candidates want one vote, also across a crash.
+    [(line) => line.elect("A", "B").elect("C", "B", 1).book("Sam", "A", "B").calm("CB")],
+    [(line) => line.elect("A", "B").restart("B").elect("C", "B", 1).book("Sam", "A", "B").calm("CB")],
+    ...[1, 2, 3, 4, 5].map((effects): Plot => [(line) => line.electWithCrash("A", "B", effects).elect("C", "B", 1).book("Sam", "A", "B").calm("CB")]),
+    // A request of an old term arrives, and one of a new term.
+    [(line) => line.elect("A", "", 1).elect("A", "B").elect("C", "B", 2).book("Sam", "A", "B").calm("CB")],
+    [(line) => line.elect("A", "B").elect("C", "B").book("Sam", "A", "B").calm("CB")],
+    [(line) => line.elect("A", "B").elect("C", "B").restart("B").book("Sam", "A", "B").calm("CB")],
+    // A leader votes, or refuses and must stand again.
+    [(line) => line.elect("A", "B").reach("A", "C").elect("C", "A").book("Sam", "A", "B").calm("CB")],
+    [(line) => line.elect("A", "B").elect("C", "A", 2).calm("CA")],
+    [(line) => line.elect("A", "B").book("Sam", "A", "B").pester("C", "B")],
+    [(line) => line.electJustInTime("A", "B")],
+  ],
+  appendEntries: [
+    // A late request, and a late heartbeat.
+    [(line) => line.elect("A", "B").duplicate("A", "B").book("Sam", "A", "B").late("A", "B").calm("BC")],
+    [(line) => line.elect("A", "B").reach("A", "B").duplicate("A", "B").book("Sam", "A", "B").late("A", "B").calm("BC")],
+    // A deposed leader writes.
+    [(line) => line.elect("A", "B").elect("C", "B").book("Sam", "C", "B").reach("A", "B").calm("BA")],
+    [(line) => line.elect("A", "B").elect("C", "B").book("Sam", "A", "B").calm("CB")],
+    // A follower has missed the election, or an entry.
+    [(line) => line.elect("A", "B").calm("AC")],
+    [(line) => line.elect("A", "B").book("Sam", "A").beat("A", "B").calm("BC")],
+    // An old leader's uncommitted entries must be replaced, and never applied.
+    [(line) => line.elect("A", "B").book("Ben", "A", "", 2).elect("C", "B").book("Sam", "C", "A").calm("BA")],
+    [(line) => line.elect("A", "B").book("Ben", "A", "", 2).elect("C", "B").book("Sam", "C", "A").calm("AB")],
+    ...[{}, oneByOne].flatMap((setting) =>
+      ["C", ""].map((peers): Plot => [
+        (line) => line.elect("A", "B").reach("A", "B").book("Ben", "A", "", 2).elect("B", "C").book("Sam", "B", peers).beat("B", "A").calm("AC"),
+        setting,
+      ]),
+    ),
+  ],
+  advanceCommit: [
+    [(line) => line.calm("AB"), { ownIndexLags: true }],
+    [(line) => line.calm("ABC"), { servers: "ABCDE" }],
+    // A minority has the entry: one of three, two of five, and one of three with indices of two digits.
+    [(line) => line.elect("A", "B").book("Sam", "A").beat("A", "B", 4).calm("BC"), oneByOne],
+    [(line) => line.elect("A", "BC").book("Sam", "A", "B").calm("CDE"), { servers: "ABCDE" }],
+    [(line) => line.elect("A", "B").book("Ben", "A", "", 8).book("Sam", "A").beat("A", "B", 6).calm("BC"), oneByOne],
+    // Figure 8 of the paper.
+    [(line) => line.elect("A", "B").book("Sam", "A").elect("C", "B").elect("A", "B").reach("A", "B", 6).calm("CB"), oneByOne],
+  ],
+};
+
+/** The stories for an answer that exports this rule. */
+export const raftStories = (rule: Rule): grading.StoryScript[] =>
+  [...forAll, ...plots[rule]].map(([play, setting = {}]) => (story, answer) => void play(new Railway(story, answer, rule, setting)));

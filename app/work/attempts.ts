@@ -101,7 +101,12 @@ export class Attempts<CheckOptions = void> {
     const record = { ...emptyRecord, ...(await this.all())[id] };
     const { best, solutionShown, last = null } = record;
     const { hints, open, stage } = currentHints(metadata, record);
-    const hintFields = { hints: open.map((number) => hints[number - 1]!), hintCount: hints.length, solutionShown, last };
+    const hintFields = {
+      hints: open.map((number) => hints[number - 1]!),
+      hintCount: hints.length,
+      solutionShown,
+      last,
+    };
     const hasSolution = ((await this.stageSolution(id, stage)) ?? (await this.checker.solution(id))) !== null;
     const optionalFields = {
       ...(hasSolution ? {} : { hasSolution: false }),
@@ -160,12 +165,17 @@ export class Attempts<CheckOptions = void> {
     }
   }
 
-  /** Opens all hints, or one: the next for what failed at the last check, or else the next in order. */
-  async hint(id: string, opensAll = false): Promise<ExerciseState> {
+  /**
+   * Opens all hints, or one: the next for what failed, or else the next in order.
+   * @param current the result of the answer as it is now. Default: that of its last check
+   */
+  async hint(id: string, opensAll = false, current?: Pick<ExerciseResult, "hintOrder">): Promise<ExerciseState> {
     const metadata = await this.checker.metadata(id);
     await this.updateRecord(id, (old) => {
       const { hints, open, stage } = currentHints(metadata, old);
-      const fitting = opensAll ? [] : (old.last?.result.hintOrder ?? []).filter((number) => number <= hints.length);
+      const fitting = opensAll
+        ? []
+        : ((current ?? old.last?.result)?.hintOrder ?? []).filter((number) => number <= hints.length);
       const order = [...new Set([...open, ...fitting, ...numbersUpTo(hints.length)])];
       const hintsOpened = opensAll ? order : order.slice(0, open.length + 1);
       const hintsShown = numbersUpTo(hints.length + 1).findIndex((number) => !hintsOpened.includes(number));
@@ -211,7 +221,10 @@ function currentHints(
 ): Pick<ExerciseMetadata, "hints"> & Pick<ExerciseState, "stage"> & { readonly open: readonly number[] } {
   if (stages === undefined) {
     const all = numbersUpTo(hints.length);
-    return { hints, open: [...new Set([...hintsOpened.filter((one) => all.includes(one)), ...all.slice(0, hintsShown)])] };
+    return {
+      hints,
+      open: [...new Set([...hintsOpened.filter((one) => all.includes(one)), ...all.slice(0, hintsShown)])],
+    };
   }
   const number = stages[stage - 1] === undefined ? 1 : stage;
   const { title, hints: hintsOfStage } = stages[number - 1]!;

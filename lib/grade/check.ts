@@ -60,7 +60,9 @@ export function hint<Id extends ExerciseId>(id: Id, count?: number): void {
   if (count !== undefined && !(Number.isInteger(count) && count >= 1))
     throw new RangeError(`count is ${count}; it must be a whole number, 1 or more`);
   const last = count ?? fittingHints.get(id) ?? 1;
-  const lines = hints.map((text, index) => `Hint ${index + 1} of ${hints.length}: ${text}`).slice(count === undefined ? last - 1 : 0, last);
+  const lines = hints
+    .map((text, index) => `Hint ${index + 1} of ${hints.length}: ${text}`)
+    .slice(count === undefined ? last - 1 : 0, last);
   show(
     // An output with no rich formats, only plain text.
     textual(

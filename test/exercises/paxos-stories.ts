@@ -1,6 +1,18 @@
 /** Stories in which three or five servers sell one seat with Paxos, for the acceptor and the proposer of chapter 13. */
 import { compareBallots, figure, grading, paxosWith } from "distlab";
-import type { AcceptedValue, AcceptorOut, AcceptorReply, AcceptorRules, Ballot, Data, PaxosAcceptor, PaxosHandlers, PaxosOut, PaxosState, PromiseHeard } from "distlab";
+import type {
+  AcceptedValue,
+  AcceptorOut,
+  AcceptorReply,
+  AcceptorRules,
+  Ballot,
+  Data,
+  PaxosAcceptor,
+  PaxosHandlers,
+  PaxosOut,
+  PaxosState,
+  PromiseHeard,
+} from "distlab";
 import { listed } from "./story-words";
 
 /** With a space where the proposer's name begins with a digit. */
@@ -9,7 +21,9 @@ export const ballotName = (ballot: Ballot | undefined): string =>
 
 /** Writes a ballot as 3A, and an accepted value as `"Ann" under 3A`. */
 export function ballotNotation(value: Data): string | undefined {
-  const fields = Object.keys(value ?? {}).toSorted().join();
+  const fields = Object.keys(value ?? {})
+    .toSorted()
+    .join();
   if (fields === "proposer,round") return ballotName(value as Ballot);
   if (fields !== "ballot,value") return undefined;
   const accepted = value as AcceptedValue;
@@ -47,7 +61,8 @@ const acceptorsOut = ({ proposer }: PaxosState, out: PaxosOut): AcceptorOut =>
 
 const acceptorsOf = ({ prepare, accept }: AcceptorRules): Partial<PaxosHandlers> => ({
   prepare: (state, { ballot }, from, out) => prepare(state.acceptor, { ballot }, from, acceptorsOut(state, out)),
-  accept: (state, { ballot, value }, from, out) => accept(state.acceptor, { ballot, value }, from, acceptorsOut(state, out)),
+  accept: (state, { ballot, value }, from, out) =>
+    accept(state.acceptor, { ballot, value }, from, acceptorsOut(state, out)),
 });
 
 /** The library's proposer would drop late and repeated promises itself, so this one passes all of them on. */
@@ -82,7 +97,11 @@ class Sale {
   private readonly wanted: readonly Data[];
   private winner: string | undefined;
 
-  constructor(private readonly story: grading.Story, handlers: Partial<PaxosHandlers>, { servers = "ABC", numbered }: Setting) {
+  constructor(
+    private readonly story: grading.Story,
+    handlers: Partial<PaxosHandlers>,
+    { servers = "ABC", numbered }: Setting,
+  ) {
     const members = [...servers];
     this.wanted = members.map((_, at) => (numbered ? at : ["Ann", "Kim", "Bob", "Dan", "Eve"][at]!));
     const proposals = Object.fromEntries(members.map((name, at) => [name, this.wanted[at]!]));
@@ -110,9 +129,12 @@ class Sale {
       const [promises, votes] = [this.askForPromises(who, peers), this.askForVotes(who, peers)];
       const sentence = votes === undefined ? `${promises}, and proposes nothing.` : `${promises}. It ${votes}.`;
       if (this.stateOf(who).learner.chosen) return this.announce(who, sentence);
-      if (tries === patience - 1) this.story.say(`${who} tries ${patience} ballots with ${listed(peers)}. At last, ${sentence}`);
+      if (tries === patience - 1)
+        this.story.say(`${who} tries ${patience} ballots with ${listed(peers)}. In the last, ${sentence}`);
     }
-    return this.story.unanswered(`A majority is up and can talk, but ${customer(this.stateOf(who).proposer.wants)} gets no answer.`);
+    return this.story.unanswered(
+      `A majority is up and can talk, but ${customer(this.stateOf(who).proposer.wants)} gets no answer.`,
+    );
   }
 
   /** `who` gets its own promise twice, before it hears from `peers`. */
@@ -123,7 +145,9 @@ class Sale {
     story.deliver({ from: who, to: who, after });
     story.deliver({ from: who, to: who, after }, { keepCopy: true });
     story.deliverAll({ among: [who], kind: "Promise", after });
-    story.say(`${who} prepares ${ballotName(this.stateOf(who).proposer.ballot!)}, and the network delivers its own promise twice.`);
+    story.say(
+      `${who} prepares ${ballotName(this.stateOf(who).proposer.ballot!)}, and the network delivers its own promise twice.`,
+    );
     story.deliverAll({ among: [who, ...peers], kind: /Prepare|Promise/, after });
     if (peers !== "") story.say(`Then it hears from ${listed(peers)}.`);
     return this;
@@ -140,7 +164,10 @@ class Sale {
     if (!this.story.deliver({ from: who, to: peer, kind }, { effectsKept: 1 })) return this;
     this.story.restart(peer);
     const hasReplied = this.story.deliver({ from: peer, to: who }) !== undefined;
-    return this.announce(who, `${peer} ${hasReplied ? "replies to" : "gets"} ${who}'s ${kind}, crashes at once, and restarts.`);
+    return this.announce(
+      who,
+      `${peer} ${hasReplied ? "replies to" : "gets"} ${who}'s ${kind}, crashes at once, and restarts.`,
+    );
   }
 
   private stateOf(who: string): PaxosState {
@@ -178,7 +205,8 @@ class Sale {
     const name = customer(chosen?.value ?? null);
     this.story.say(chosen ? `${sentence} It tells ${name}: the seat is yours.` : sentence);
     if (chosen === null) return this;
-    if (!this.wanted.includes(chosen.value)) this.story.broken(`The seat goes to ${name}, which no customer asked for.`);
+    if (!this.wanted.includes(chosen.value))
+      this.story.broken(`The seat goes to ${name}, which no customer asked for.`);
     this.winner ??= name;
     if (this.winner !== name) this.story.broken(`The seat is sold twice: to ${this.winner}, and to ${name}.`);
     return this;
@@ -186,14 +214,24 @@ class Sale {
 
   /** Who has accepted what, with a row for each of the latest ballots. */
   private ballots(members: readonly string[]) {
-    const votes = this.story.sent({ kind: "Accepted" }).map(({ from, message }) => ({ ...(message as AcceptedValue), from }));
+    const votes = this.story
+      .sent({ kind: "Accepted" })
+      .map(({ from, message }) => ({ ...(message as AcceptedValue), from }));
     const rows = [...new Set(votes.map(({ ballot }) => ballotName(ballot)))].slice(-3).map((name) => {
-      const cast = members.map((member) => votes.find(({ from, ballot }) => from === member && ballotName(ballot) === name));
+      const cast = members.map((member) =>
+        votes.find(({ from, ballot }) => from === member && ballotName(ballot) === name),
+      );
       const solid = cast.filter(Boolean).length * 2 > members.length;
-      const entries = cast.map((vote) => vote && { text: customer(vote.value), solid, tone: Math.max(0, this.wanted.indexOf(vote.value)) });
+      const entries = cast.map(
+        (vote) => vote && { text: customer(vote.value), solid, tone: Math.max(0, this.wanted.indexOf(vote.value)) },
+      );
       return { name: `ballot ${name}`, detail: solid ? "chosen" : "not chosen", tone: "plain" as const, entries };
     });
-    return figure.logs({ heading: "accepted by", columns: members, rows: rows.length > 0 ? rows : [{ name: "nothing yet", tone: "plain", entries: [] }] });
+    return figure.logs({
+      heading: "accepted by",
+      columns: members,
+      rows: rows.length > 0 ? rows : [{ name: "nothing yet", tone: "plain", entries: [] }],
+    });
   }
 }
 
@@ -230,7 +268,10 @@ const forAcceptors: readonly Plot[] = [
   [(sale) => sale.prepare("C", "BC").prepare("A", "AB").accept("A", "AB").accept("C", "BC")],
   [(sale) => sale.prepare("C", "BC").prepare("A", "AB", 2).accept("C", "BC").accept("A", "AB")],
   [(sale) => sale.prepare("A", "AB").prepare("C", "BC").restart("B").accept("A", "AB").accept("C", "BC")],
-  [(sale) => sale.prepare("A", "AB").prepare("C", "C").interrupt("C", "B", "Prepare").accept("A", "AB").accept("C", "BC")],
+  [
+    (sale) =>
+      sale.prepare("A", "AB").prepare("C", "C").interrupt("C", "B", "Prepare").accept("A", "AB").accept("C", "BC"),
+  ],
   // A vote must survive a crash, a later promise and a late request.
   [(sale) => sale.decide("A", "AB").restart("B").decide("C", "BC")],
   [(sale) => sale.prepare("A", "AB").accept("A", "A").interrupt("A", "B", "Accept").decide("C", "BC")],
@@ -239,11 +280,25 @@ const forAcceptors: readonly Plot[] = [
   [(sale) => sale.prepare("A", "AB").prepare("C", "AC").accept("C", "BC").accept("A", "B").decide("B", "AB")],
   // A newer vote replaces an older one, even for the same value.
   [(sale) => sale.prepare("A", "AB").accept("A", "B").prepare("C", "AC").accept("C", "BC").decide("B", "AB")],
-  [(sale) => sale.prepare("A", "AB").accept("A", "B").prepare("C", "AC").accept("C", "C").decide("A", "AB").restart("B").decide("C", "BC")],
+  [
+    (sale) =>
+      sale
+        .prepare("A", "AB")
+        .accept("A", "B")
+        .prepare("C", "AC")
+        .accept("C", "C")
+        .decide("A", "AB")
+        .restart("B")
+        .decide("C", "BC"),
+  ],
 ];
 
 const storiesOf = (plots: readonly Plot[], handlersOf: typeof proposersOf): grading.StoryScript[] =>
-  plots.map(([play, setting = {}]) => (story, answer) => void play(new Sale(story, handlersOf(answer), setting)));
+  plots.map(
+    ([play, setting = {}]) =>
+      (story, answer) =>
+        void play(new Sale(story, handlersOf(answer), setting)),
+  );
 
 export const proposerStories = storiesOf([...forBoth, ...forProposers], proposersOf);
 

@@ -23,7 +23,8 @@ const client = (name: string, servers: readonly string[]): Protocol<{ serial: nu
   },
   onMessage() {},
   onTimer(state, _timer, out) {
-    const operation = name === "Clerk" ? { kind: "get", key: "list" } : { kind: "append", key: "list", value: `${name} ` };
+    const operation =
+      name === "Clerk" ? { kind: "get", key: "list" } : { kind: "append", key: "list", value: `${name} ` };
     state.serial += 1;
     out.send(out.choose(servers), { kind: "ClientRequest", serial: state.serial, operation: operation as Data });
     out.setTimer("ask", [1, 1]);
@@ -38,11 +39,22 @@ const patience = 8;
 class Railway {
   private readonly servers: readonly string[];
   private readonly confirmed = new Set<string>();
+  /** Messages up to this move stay on their way. */
+  private heldUntil = 0;
 
-  constructor(private readonly story: grading.Story, answer: grading.Answer, rule: Rule, setting: Setting) {
+  constructor(
+    private readonly story: grading.Story,
+    answer: grading.Answer,
+    rule: Rule,
+    setting: Setting,
+  ) {
     const { servers = "ABC", entriesPerMessage = 64, ownIndexLags } = setting;
     const members = (this.servers = [...servers]);
-    const server = raftWith(grading.raftHandlersFrom(answer, rule, ownIndexLags))({ members, entriesPerMessage, reads: "log" });
+    const server = raftWith(grading.raftHandlersFrom(answer, rule, ownIndexLags))({
+      members,
+      entriesPerMessage,
+      reads: "log",
+    });
     const clients = ["Sam", "Ben", "Clerk"].map((name) => [name, client(name, members)]);
     story.start({ protocol: Object.fromEntries([...members.map((name) => [name, server]), ...clients]) });
     story.draw(() => figure.logs({ heading: "index", rows: members.map((name) => this.logRow(name)) }));
@@ -71,7 +83,9 @@ class Railway {
     if (!this.leads(who)) return this;
     for (let seat = 0; seat < seats; seat++) this.request(name, who);
     for (const peer of peers) this.exchange(who, peer, this.termBegan(who));
-    return this.say(`${name} asks ${who} for ${seats === 1 ? "a seat" : `${seats} seats`}. ${who} reaches ${listed(peers)}.`);
+    return this.say(
+      `${name} asks ${who} for ${seats === 1 ? "a seat" : `${seats} seats`}. ${who} reaches ${listed(peers)}.`,
+    );
   }
 
   /** The leader's messages of this term that are still on their way arrive, up to `most` with the replies. */
@@ -96,9 +110,6 @@ class Railway {
     this.heldUntil = this.story.deliver(filter, { keepCopy: true })?.sentAt ?? 0;
     return this;
   }
-
-  /** Messages up to this move stay on their way. */
-  private heldUntil = 0;
 
   late(who: string, peer: string): this {
     if (!this.story.deliver({ from: who, to: peer, kind: "AppendEntries" })) return this;
@@ -143,6 +154,7 @@ class Railway {
     const { story } = this;
     const [leader] = this.servers.filter((name) => name !== who && name !== peer);
     story.crash(leader!);
+    story.fire(who, "election");
     this.say(`${leader} crashes. ${who}, which lacks that entry, times out before ${peer}.`);
     for (let round = 0; round < 3; round++) {
       const setAt = story.timerSetAt(peer, "election");
@@ -150,7 +162,9 @@ class Railway {
       if (this.leads(who) || [setAt, undefined].includes(story.timerSetAt(peer, "election"))) return;
       this.say(`${this.electionText(who, peer)} ${peer} restarts its election timer.`);
     }
-    story.unanswered(`Only ${peer} can win. As long as ${who} times out first, ${peer} never stands, and nobody can book.`);
+    story.unanswered(
+      `Only ${peer} can win. As long as ${who} times out first, ${peer} never stands, and nobody can book.`,
+    );
   }
 
   /** The voter's timer was about to run out when it voted. */
@@ -182,7 +196,8 @@ class Railway {
 
   private electionText(who: string, peers: string): string {
     const term = `term ${this.stateOf(who).currentTerm}`;
-    if (this.leads(who)) return `${who} wins ${term} with the ${peers.length > 1 ? "votes" : "vote"} of ${listed(peers)}.`;
+    if (this.leads(who))
+      return `${who} wins ${term} with the ${peers.length > 1 ? "votes" : "vote"} of ${listed(peers)}.`;
     return `${who} stands for ${term}, reaches ${listed(peers)}, and does not win.`;
   }
 
@@ -222,7 +237,11 @@ class Railway {
   private readList(sentence: string): boolean {
     const reply = this.replyTo("Clerk");
     if (reply === undefined) return false;
-    const names = new Set(String(reply.result ?? "").split(" ").filter(Boolean));
+    const names = new Set(
+      String(reply.result ?? "")
+        .split(" ")
+        .filter(Boolean),
+    );
     const lost = [...this.confirmed].find((name) => !names.has(name));
     this.say(`${sentence}. It shows ${listed(names)}.`);
     if (lost) this.story.broken(`${lost} was told that the seat is his, but his booking is gone.`);
@@ -231,10 +250,15 @@ class Railway {
 
   private logRow(name: string) {
     const { log, commitIndex } = this.stateOf(name);
-    const entries = log.chunks.flat().slice(0, 12).map(({ term, command }) => {
-      const tone = (term + 7) % 8;
-      return command ? { text: command.client === "Clerk" ? "read" : command.client, detail: `term ${term}`, tone } : { text: `term ${term}`, tone };
-    });
+    const entries = log.chunks
+      .flat()
+      .slice(0, 12)
+      .map(({ term, command }) => {
+        const tone = (term + 7) % 8;
+        return command
+          ? { text: command.client === "Clerk" ? "read" : command.client, detail: `term ${term}`, tone }
+          : { text: `term ${term}`, tone };
+      });
     return { name, down: !this.story.isUp(name), entries, committed: commitIndex };
   }
 }
@@ -259,8 +283,10 @@ const plots: { readonly [Name in Rule]: readonly Plot[] } = {
     // Two candidates want one vote, also across a crash.
     [(line) => line.elect("A", "B").elect("C", "B", 1).book("Sam", "A", "B").calm("CB")],
     [(line) => line.elect("A", "B").restart("B").elect("C", "B", 1).book("Sam", "A", "B").calm("CB")],
-    ...[1, 2, 3, 4, 5].map((effects): Plot => [(line) => line.electWithCrash("A", "B", effects).elect("C", "B", 1).book("Sam", "A", "B").calm("CB")]),
-    // A request of an old term arrives, and one of a new term.
+    ...[1, 2, 3, 4, 5].map((effects): Plot => [
+      (line) => line.electWithCrash("A", "B", effects).elect("C", "B", 1).book("Sam", "A", "B").calm("CB"),
+    ]),
+    // A voter must remember a later term, and its vote in that term.
     [(line) => line.elect("A", "", 1).elect("A", "B").elect("C", "B", 2).book("Sam", "A", "B").calm("CB")],
     [(line) => line.elect("A", "B").elect("C", "B").book("Sam", "A", "B").calm("CB")],
     [(line) => line.elect("A", "B").elect("C", "B").restart("B").book("Sam", "A", "B").calm("CB")],
@@ -273,7 +299,10 @@ const plots: { readonly [Name in Rule]: readonly Plot[] } = {
   appendEntries: [
     // A late request, and a late heartbeat.
     [(line) => line.elect("A", "B").duplicate("A", "B").book("Sam", "A", "B").late("A", "B").calm("BC")],
-    [(line) => line.elect("A", "B").reach("A", "B").duplicate("A", "B").book("Sam", "A", "B").late("A", "B").calm("BC")],
+    [
+      (line) =>
+        line.elect("A", "B").reach("A", "B").duplicate("A", "B").book("Sam", "A", "B").late("A", "B").calm("BC"),
+    ],
     // A deposed leader writes.
     [(line) => line.elect("A", "B").elect("C", "B").book("Sam", "C", "B").reach("A", "B").calm("BA")],
     [(line) => line.elect("A", "B").elect("C", "B").book("Sam", "A", "B").calm("CB")],
@@ -283,9 +312,21 @@ const plots: { readonly [Name in Rule]: readonly Plot[] } = {
     // An old leader's uncommitted entries must be replaced, and never applied.
     [(line) => line.elect("A", "B").book("Ben", "A", "", 2).elect("C", "B").book("Sam", "C", "A").calm("BA")],
     [(line) => line.elect("A", "B").book("Ben", "A", "", 2).elect("C", "B").book("Sam", "C", "A").calm("AB")],
+    [
+      (line) => line.elect("A", "BC").book("Ben", "A", "B", 3).elect("C", "DE").book("Sam", "C", "AD").calm("BAE"),
+      { servers: "ABCDE" },
+    ],
     ...[{}, oneByOne].flatMap((setting) =>
       ["C", ""].map((peers): Plot => [
-        (line) => line.elect("A", "B").reach("A", "B").book("Ben", "A", "", 2).elect("B", "C").book("Sam", "B", peers).beat("B", "A").calm("AC"),
+        (line) =>
+          line
+            .elect("A", "B")
+            .reach("A", "B")
+            .book("Ben", "A", "", 2)
+            .elect("B", "C")
+            .book("Sam", "B", peers)
+            .beat("B", "A")
+            .calm("AC"),
         setting,
       ]),
     ),
@@ -298,10 +339,17 @@ const plots: { readonly [Name in Rule]: readonly Plot[] } = {
     [(line) => line.elect("A", "BC").book("Sam", "A", "B").calm("CDE"), { servers: "ABCDE" }],
     [(line) => line.elect("A", "B").book("Ben", "A", "", 8).book("Sam", "A").beat("A", "B", 6).calm("BC"), oneByOne],
     // Figure 8 of the paper.
-    [(line) => line.elect("A", "B").book("Sam", "A").elect("C", "B").elect("A", "B").reach("A", "B", 6).calm("CB"), oneByOne],
+    [
+      (line) => line.elect("A", "B").book("Sam", "A").elect("C", "B").elect("A", "B").reach("A", "B", 6).calm("CB"),
+      oneByOne,
+    ],
   ],
 };
 
 /** The stories for an answer that exports this rule. */
 export const raftStories = (rule: Rule): grading.StoryScript[] =>
-  [...forAll, ...plots[rule]].map(([play, setting = {}]) => (story, answer) => void play(new Railway(story, answer, rule, setting)));
+  [...forAll, ...plots[rule]].map(
+    ([play, setting = {}]) =>
+      (story, answer) =>
+        void play(new Railway(story, answer, rule, setting)),
+  );

@@ -127,7 +127,11 @@ async function checkAll(ids: readonly string[], flags: Flags, context: Context):
   const score = counted.reduce((sum, exercise) => sum + exercise.score, 0);
   const maxScore = counted.reduce((sum, exercise) => sum + exercise.maxScore, 0);
   if (flags.json === true) {
-    const jsonResults = exercises.map((exercise) => ({ ...exercise, checks: exercise.checks.map(withoutPictures), harm: exercise.harm && { ...exercise.harm, bundle: undefined } }));
+    const jsonResults = exercises.map((exercise) => ({
+      ...exercise,
+      checks: exercise.checks.map(withoutPictures),
+      harm: exercise.harm && { ...exercise.harm, bundle: undefined },
+    }));
     context.out.line(JSON.stringify({ score, maxScore, exercises: jsonResults }, null, 2));
   } else if (ids.length === 0)
     context.out.line("You have not started an exercise yet: distlab next shows the next one.");

@@ -1,5 +1,7 @@
 /** `distlab hint`: shows an exercise's next hint. */
 import type { Command } from "commander";
+import { grading } from "distlab";
+import { answerOrStubPath } from "../../work/disk/answers";
 import { openLearnersWork } from "../../work/disk/grader";
 import { courseFoldersOf, saveFailureReporter } from "../context";
 import type { Context } from "../context";
@@ -19,10 +21,23 @@ async function showHints(arg: string, all: boolean, context: Context): Promise<v
   const { hints, hintCount, stage } = await openLearnersWork(
     courseFoldersOf(context),
     saveFailureReporter(context),
-  ).attempts.hint(id, all);
+  ).attempts.hint(id, all, all ? undefined : await currentResult(id, context));
   if (stage !== undefined) out.line(`Stage ${stage.number}: ${stage.title}`);
   for (const [index, text] of hints.entries()) {
     out.line(`${out.style("dim", `Hint ${index + 1} of ${hintCount}:`)} ${text}`);
   }
   if (hints.length === hintCount) out.line(`\nThat was the last hint. distlab solution ${id} --show shows a solution.`);
+}
+
+/** What fails now, if the exercise's hints depend on that. It is not recorded as an attempt. */
+async function currentResult(id: string, context: Context): Promise<grading.ExerciseResult | undefined> {
+  const { root } = context;
+  if (grading.loadExercise(root, id).hintTies === undefined) return undefined;
+  return grading.checkFile({
+    root,
+    id,
+    path: answerOrStubPath(courseFoldersOf(context), id),
+    types: false,
+    drawings: "none",
+  });
 }

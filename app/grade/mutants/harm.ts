@@ -6,7 +6,8 @@ import { readMutants } from "./read";
 /** The harm that a report opens with, in a line; undefined if the failing case stands alone. */
 export function harmOf(result: grading.ExerciseResult): string | undefined {
   const { harm } = result;
-  if (harm) return `${harm.kind}, ${grading.counted(harm.lines.length, "move")}${harm.mark ? ", marked" : ""}: ${harm.sentence}`;
+  if (harm)
+    return `${harm.kind}, ${grading.counted(harm.lines.length, "move")}${harm.mark ? ", marked" : ""}: ${harm.sentence}`;
   const { harmful } = openFailures(result);
   return harmful && `a check's run of ${grading.counted(harmful.run!.size, "event")}: ${harmful.message}`;
 }

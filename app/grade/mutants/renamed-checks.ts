@@ -84,5 +84,8 @@ export const renamedChecks: ReadonlyMap<string, string> = new Map([
     "the recorded outcome counts, and after an abort the transfer begins again",
     "the customer is told only what is true",
   ],
-  ["a candidate from an old term gets no vote, and learns the new term", "a candidate from an old term gets no vote, and any reply has the new term"],
+  [
+    "a candidate from an old term gets no vote, and learns the new term",
+    "a candidate from an old term gets no vote, and any reply has the new term",
+  ],
 ]);

@@ -67,10 +67,7 @@ function deduplicateCases(checks: readonly CheckResult[]): readonly CheckResult[
   });
 }
 
-function checkHeading(
-  check: CheckResult,
-  escape: (text: string) => string,
-): string {
+function checkHeading(check: CheckResult, escape: (text: string) => string): string {
   const { name, passed, points, maxPoints, unjudged } = check;
   if (isUnchecked(check) && !unjudged) return `– ${escape(name)}: not checked, ${points} of ${maxPoints}`;
   return unjudged

@@ -121,7 +121,9 @@ const indent = "     ";
 /** In a chapter's notation, a long call has a line for each record and for its result, so that they can be compared. */
 function brokenUp(line: string): readonly string[] {
   if (!hasNotation() || line.length <= 98) return [line];
-  return line.split(/(?<=\},) (?=\{)|(?<=: \[)(?=\{)| (?=→ )/).map((part, index) => (index === 0 ? part : `${indent}  ${part}`));
+  return line
+    .split(/(?<=\},) (?=\{)|(?<=: \[)(?=\{)| (?=→ )/)
+    .map((part, index) => (index === 0 ? part : `${indent}  ${part}`));
 }
 
 /** Numbers lines of text, in the layout that feedback uses for calls. */

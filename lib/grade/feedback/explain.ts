@@ -67,7 +67,9 @@ export function explainResult(result: ExerciseResult, options: ExplainOptions = 
   const count = `  ${result.checks.filter(({ passed }) => passed).length} of ${counted(result.checks.length, "check")} passed${seeAllSuffix(seeAll)}`;
   const failed = result.checks.filter((check) => !check.passed && !isUnchecked(check, problems));
   const shorter = reportWith([...failed.map((check) => checkLine(check, emphasis, result.isQuick !== true)), count]);
-  return fitted(heightOf(shorter) <= maxLines ? shorter : reportWith([count]), maxLines, seeAllSuffix(seeAll)).join("\n");
+  return fitted(heightOf(shorter) <= maxLines ? shorter : reportWith([count]), maxLines, seeAllSuffix(seeAll)).join(
+    "\n",
+  );
 }
 
 /** What stands above the list of checks, and what stands below it. */
@@ -102,7 +104,14 @@ export const harmTitle = "What your code does to its users";
 
 function harmLines({ lines, mark, sentence, figure }: Harm, emphasis: Emphasis): readonly ReportPart[] {
   const moves = numberLines(lines).flatMap((line, index) =>
-    index === mark?.line ? [line, ...mark.text.split(/ (?=The rule )/).map((text, at) => emphasis.bad(`       ${at === 0 ? "↑" : " "} ${text}`))] : [line],
+    index === mark?.line
+      ? [
+          line,
+          ...mark.text
+            .split(/ (?=The rule )/)
+            .map((text, at) => emphasis.bad(`       ${at === 0 ? "↑" : " "} ${text}`)),
+        ]
+      : [line],
   );
   const rows = figure?.split("\n").map((row) => `       ${row}`) ?? [];
   return [emphasis.strong(`${harmTitle}:`), ...moves, `  ${emphasis.bad(sentence)}`, rows];
@@ -111,8 +120,18 @@ function harmLines({ lines, mark, sentence, figure }: Harm, emphasis: Emphasis):
 function closingParts(result: ExerciseResult, emphasis: Emphasis): readonly ReportPart[] {
   const { typeErrors, printed, difference } = result;
   const parts: ReportPart[] = [];
-  if (typeErrors.length > 0) parts.push("", "TypeScript says:", typeErrors.slice(0, 5).map((error) => `  ${error}`));
-  if (printed.length > 0) parts.push("", "Your code printed:", truncateOutput(printed).map((line) => `  ${line}`));
+  if (typeErrors.length > 0)
+    parts.push(
+      "",
+      "TypeScript says:",
+      typeErrors.slice(0, 5).map((error) => `  ${error}`),
+    );
+  if (printed.length > 0)
+    parts.push(
+      "",
+      "Your code printed:",
+      truncateOutput(printed).map((line) => `  ${line}`),
+    );
   // `difference` is the closing note after a pass, such as how the reference solution differs from other answers.
   const lead = predictionVerdict(result) ?? emphasis.quiet("And then:");
   if (difference !== undefined) parts.push("", `${lead} ${difference}`);
@@ -121,7 +140,9 @@ function closingParts(result: ExerciseResult, emphasis: Emphasis): readonly Repo
 
 const checkLines = ({ checks, problems }: ExerciseResult, emphasis: Emphasis): readonly string[] =>
   checks.map((check) =>
-    isUnchecked(check, problems) && !check.unjudged ? emphasis.quiet(`  – ${check.name}  not checked`) : checkLine(check, emphasis),
+    isUnchecked(check, problems) && !check.unjudged
+      ? emphasis.quiet(`  – ${check.name}  not checked`)
+      : checkLine(check, emphasis),
   );
 
 /** Formats each checked stage with its checks, and only the titles of later stages. */
@@ -222,7 +243,12 @@ function failureLines(check: CheckResult, settings: Settings): readonly ReportPa
   const lines: ReportPart[] = [`${emphasis.bad("✗")} ${emphasis.strong(name)}`, `  ${message}`];
   lines.push(...expectation(check).map((line) => `  ${line}`));
   if (check.note !== undefined) lines.push([`  ${check.note}`]);
-  if (check.calls !== undefined) lines.push("", `  ${callsTitle}:`, check.calls.map((line) => (line === "" ? line : `  ${line}`)));
+  if (check.calls !== undefined)
+    lines.push(
+      "",
+      `  ${callsTitle}:`,
+      check.calls.map((line) => (line === "" ? line : `  ${line}`)),
+    );
   if (run !== undefined) {
     lines.push("", ...runLines(run, runTitle(run, check.kind), settings));
     if (replay !== undefined) {
@@ -280,13 +306,13 @@ function runLines(run: ShownRun, title: string, { full, diagram, seeAll }: Setti
   const lines: ReportPart[] = [
     `  ${title}`,
     // With `isLaidOut`, the lines are already numbered and formatted.
-    (run.isLaidOut === true ? run.lines : full ? numberLines(run.lines) : condenseRunLines(run.lines, seeAll)),
+    run.isLaidOut === true ? run.lines : full ? numberLines(run.lines) : condenseRunLines(run.lines, seeAll),
   ];
   const printed = printedLines(run).map((line) => `  ${line}`);
-  if (printed.length > 0) lines.push("", (full ? printed : cutInTheMiddle(printed, seeAll)));
+  if (printed.length > 0) lines.push("", full ? printed : cutInTheMiddle(printed, seeAll));
   if (!diagram || run.diagram === "") return lines;
   const rows = run.diagram.split("\n").map((line) => `  ${line}`);
-  return [...lines, "", (full ? rows : cutInTheMiddle(rows, seeAll))];
+  return [...lines, "", full ? rows : cutInTheMiddle(rows, seeAll)];
 }
 
 /** Formats the nodes' console output in a run, grouped by step. */

@@ -19,10 +19,21 @@ export function drawStory(record: StoryRecord, { mark, sentence }: Harm): Pick<H
   const textByMove = new Map<number, string>();
   for (const [index, { move, text: said }] of [...sentences, { move: moves.length, text: sentence }].entries())
     textByMove.set(move, [textByMove.get(move), said, index === mark?.line && mark.text].filter(Boolean).join(" "));
-  const stops = [...textByMove].map(([move, said]) => ({ event: events.findLastIndex(({ at }) => at <= move), text: said }));
-  const involved = new Set([...moves.map(nodeOf), ...events.flatMap((event) => (event.kind === "send" ? [event.node, event.to] : []))]);
+  const stops = [...textByMove].map(([move, said]) => ({
+    event: events.findLastIndex(({ at }) => at <= move),
+    text: said,
+  }));
+  const involved = new Set([
+    ...moves.map(nodeOf),
+    ...events.flatMap((event) => (event.kind === "send" ? [event.node, event.to] : [])),
+  ]);
   const drawing = { nodes: run.trace.nodes.filter((node) => involved.has(node)), maxEvents: events.length };
-  const figure = firstFigure && { figure: ({ at }: RunMoment) => figures.slice(0, at + 1).findLast(Boolean) ?? firstFigure };
+  const figure = firstFigure && {
+    figure: ({ at }: RunMoment) => figures.slice(0, at + 1).findLast(Boolean) ?? firstFigure,
+  };
   const narrated = { ...drawing, ...figure, stops };
-  return { ...text, bundle: { [playerMimeType]: playerModel(run, narrated), ...spaceTime(run, drawing).toMimeBundle() } };
+  return {
+    ...text,
+    bundle: { [playerMimeType]: playerModel(run, narrated), ...spaceTime(run, drawing).toMimeBundle() },
+  };
 }

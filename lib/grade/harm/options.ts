@@ -20,4 +20,3 @@ export interface HarmOptions {
   /** What a call does, in the chapter's terms: "commits up to entry 2". Default: its result, or its effects. */
   readonly describe?: (call: StoryCall) => string;
 }
-

@@ -33,19 +33,25 @@ export function turningPointOf(script: StoryScript, answer: Answer, options: Har
     return { calls, isBroken: record.ending?.kind === "broken promise" };
   };
   const { calls, isBroken } = play(Infinity);
-  for (let index = calls.length - 1; isBroken && index >= Math.max(0, calls.length - maxCalls); index--) {
+  if (!isBroken) return undefined;
+  for (let index = calls.length - 1; index >= Math.max(0, calls.length - maxCalls); index--) {
     const corrected = play(index);
     if (corrected.isBroken) continue;
     const { name, line, text } = calls[index]!;
     const right = corrected.calls[index]?.text ?? text;
     const contrast = right === text ? "" : ` The rule ${right}.`;
-    return { line, text: `After this call it is too late: your ${name || "function"} ${text}.${contrast}` };
+    return {
+      line,
+      text: `After this call it is too late: your ${name === "" ? "function" : `${name}()`} ${text}.${contrast}`,
+    };
   }
   return undefined;
 }
 
 function describeCall({ result, effects }: StoryCall): string {
-  const parts = effects.map(({ kind, value }) => (kind === "save" ? `saves ${codeText(value)}` : `sends ${kindOf(value)}`));
+  const parts = effects.map(({ kind, value }) =>
+    kind === "save" ? `saves ${codeText(value)}` : `sends ${kindOf(value)}`,
+  );
   if (result !== undefined) parts.push(`returns ${codeText(result as Data)}`);
   return parts.join(", then ") || "saves and sends nothing";
 }

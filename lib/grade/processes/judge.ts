@@ -70,12 +70,14 @@ export function judgeScript(
     });
     report({ kind: "printed", lines: answer.printed() });
     const hasCases = counted !== undefined && failures.length > 0;
-    const hasStories = judgement.findsHarm && exercise.harm && unfinished.size === 0 && results.some(({ passed }) => !passed);
+    const hasStories =
+      judgement.findsHarm && exercise.harm && unfinished.size === 0 && results.some(({ passed }) => !passed);
     // Announces that all verdicts have been sent.
     if (hasCases || hasStories) report({ kind: "judged" });
     if (hasCases) {
       const finishedFailures = failures.filter(({ name }) => !unfinished.has(name));
-      const replay = (): void => reportCases(finishedFailures, { judged: answer, counted: load(counted) }, judgement, report);
+      const replay = (): void =>
+        reportCases(finishedFailures, { judged: answer, counted: load(counted) }, judgement, report);
       confinement.withTimeLimit(checkMsMax, () => withNotation(exercise.notation, replay));
     }
     const harm = hasStories && confinement.withTimeLimit(checkMsMax, () => findHarm(exercise, load(script)));

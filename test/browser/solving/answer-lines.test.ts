@@ -91,11 +91,9 @@ async function expectFirstCall(failure: Locator): Promise<void> {
 
 /** The run opens at the last request that the replica handles, and is stepped back to its beginning. */
 async function expectRun(page: Page): Promise<void> {
-  // Only the first failure is open.
   const exercise = page.locator(`[data-exercise="${id}"]`);
-  expect(await exercise.locator(".failing-run").count()).toBe(0);
   for (const why of await exercise.getByText("Why?", { exact: true }).all()) await why.click();
-  const check = exercise.locator(".check").filter({ has: page.locator(".failing-run") });
+  const check = exercise.locator(".check, .harm").filter({ has: page.locator(".failing-run") });
   const expected = inRun((await check.locator(".check-name").textContent())!);
   const panel = check.locator(".code-panel");
   const event = async (): Promise<number> => Number(await panel.getAttribute("data-event"));

@@ -118,15 +118,36 @@ export default grading.exercise({
   harm: {
     stories: acceptorStories,
     rule: acceptorRule,
-    describe: ({ effects }) => effects.map(({ kind, value }) => (kind === "save" ? `saves ${grading.codeText(value)}` : `sends ${inShort(value)}`)).join(", then ") || "does not reply",
+    describe: ({ effects }) =>
+      effects
+        .map(({ kind, value }) => (kind === "save" ? `saves ${grading.codeText(value)}` : `sends ${inShort(value)}`))
+        .join(", then ") || "does not reply",
   },
   hints: [
-{ text: "Both rules must refuse a ballot that is lower than `promised`, and then change nothing. `compareBallots` orders ballots by round, as numbers, and then by the proposer's name.", checks: ["promises no ballot", "accepts nothing"] },
-{ text: "An equal ballot is not lower: a proposer whose request comes twice gets the same reply twice.", checks: ["promises no ballot", "accepts nothing"], when: /ballot 10B gets|with ballot 3C/ },
-{ text: "After the acceptor has accepted a value under ballot 5, it must refuse ballot 4. Which field must change for that?", checks: ["rules out lower"], when: /ballot 4A/ },
-"Both functions refuse a ballot that is lower than `promised`. Otherwise they set `promised` (and `accept` also sets `accepted`), call `out.save(acceptor)`, and only then reply.",
-{ text: "The acceptor may crash right after its reply. Update its state, keep what it has accepted, and call `out.save(acceptor)` before `out.send`, every time.", checks: ["a promise says", "rules out lower", "any requests"], when: /saved before|crash and restart/ },
-{ text: "A promise reports the latest vote as it is, with the ballot in which it was accepted, even for a value such as `0`. Each accepted request replaces that vote, and a promise leaves it alone.", checks: ["a promise says", "any requests"] }
+    {
+      text: "Both rules must refuse a ballot that is lower than `promised`, and then change nothing. `compareBallots` orders ballots by round, as numbers, and then by the proposer's name.",
+      checks: ["promises no ballot", "accepts nothing"],
+    },
+    {
+      text: "An equal ballot is not lower: a proposer whose request comes twice gets the same reply twice.",
+      checks: ["promises no ballot", "accepts nothing"],
+      when: /ballot 10B gets|with ballot 3C/,
+    },
+    {
+      text: "After the acceptor has accepted a value under ballot 5, it must refuse ballot 4. Which field must change for that?",
+      checks: ["rules out lower"],
+      when: /ballot 4A/,
+    },
+    "Both functions refuse a ballot that is lower than `promised`. Otherwise they set `promised` (and `accept` also sets `accepted`), call `out.save(acceptor)`, and only then reply.",
+    {
+      text: "The acceptor may crash right after its reply. Update its state, keep what it has accepted, and call `out.save(acceptor)` before `out.send`, every time.",
+      checks: ["a promise says", "rules out lower", "any requests"],
+      when: /saved before|crash and restart/,
+    },
+    {
+      text: "A promise reports the latest vote as it is, with the ballot in which it was accepted, even for a value such as `0`. Each accepted request replaces that vote, and a promise leaves it alone.",
+      checks: ["a promise says", "any requests"],
+    },
   ],
   difference:
     "When it refuses, the reference solution tells the proposer which ballot it has promised. So the proposer can choose a higher one at once.",

@@ -24,10 +24,22 @@ export default grading.exercise({
   kind: "break",
   exports: ["schedule"],
   hints: [
-{ text: "Any two majorities share a node. This node must help to choose Ann, and then forget that it did.", checks: ["two values"] },
-{ text: "A's ballot takes nine moves: its timer fires, and then Prepare, Promise, Accept and Accepted are each delivered twice, once between A and itself and once between A and B.", checks: ["two values", "at most"] },
-{ text: "B sends Accepted to both learners, A and C. So when B promises C's ballot after the crash, that is its second message to C.", checks: ["two values"] },
-{ text: "Look at the first move that is not possible. A message can arrive only after it was sent, and `nth` counts each pair of sender and receiver separately, from 1.", checks: ["every move"] }
+    {
+      text: "Any two majorities share a node. This node must help to choose Ann, and then forget that it did.",
+      checks: ["two values"],
+    },
+    {
+      text: "A's ballot takes nine moves: its timer fires, and then Prepare, Promise, Accept and Accepted are each delivered twice, once between A and itself and once between A and B.",
+      checks: ["two values", "at most"],
+    },
+    {
+      text: "B sends Accepted to both learners, A and C. So when B promises C's ballot after the crash, that is its second message to C.",
+      checks: ["two values"],
+    },
+    {
+      text: "Look at the first move that is not possible. A message can arrive only after it was sent, and `nth` counts each pair of sender and receiver separately, from 1.",
+      checks: ["every move"],
+    },
   ],
   difference: "The reference solution has twenty moves: nine for each ballot, and a crash and a restart between them.",
   checks: [

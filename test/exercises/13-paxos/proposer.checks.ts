@@ -56,15 +56,33 @@ export default grading.exercise({
   harm: {
     stories: proposerStories,
     rule: { proposal: byTheBook },
-    describe: ({ result }) => (result === null ? "waits" : `proposes ${grading.codeText((result as { value: Data }).value)}`),
+    describe: ({ result }) =>
+      result === null ? "waits" : `proposes ${grading.codeText((result as { value: Data }).value)}`,
   },
   hints: [
-{ text: "First work out which promises count: only those for this ballot, and only one per acceptor.", checks: ["promises twice", "another ballot", "any promises"] },
-{ text: "More than half of all acceptors must have promised. Two of four are not enough.", checks: ["from a majority"] },
-{ text: "Then look at what these acceptors had accepted. Only the ballots matter, not how many acceptors name a value, nor which promise came first.", checks: ["never contradicts"] },
-"Keep the promises whose round and proposer are those of `ballot`, and count their senders with a `Set`. With a majority, return the value accepted under the highest ballot (by round, then by name), or `own` if nothing was accepted.",
-{ text: "Compare ballots by round, as numbers, and by the proposer's name if the rounds are equal; `compareBallots` does that. The highest ballot decides, even if only one acceptor reports it.", checks: ["never contradicts"], when: /round 10|from proposer/ },
-{ text: "`0`, `\"\"` and `false` are values like any other. Test for `null`, because `||` and `if (value)` take them for nothing.", checks: ["any promises"], when: /expected \{ value: (?:0|""|false) / }
+    {
+      text: "First work out which promises count: only those for this ballot, and only one per acceptor.",
+      checks: ["promises twice", "another ballot", "any promises"],
+    },
+    {
+      text: "More than half of all acceptors must have promised. Two of four are not enough.",
+      checks: ["from a majority"],
+    },
+    {
+      text: "Then look at what these acceptors had accepted. Only the ballots matter, not how many acceptors name a value, nor which promise came first.",
+      checks: ["never contradicts"],
+    },
+    "Keep the promises whose round and proposer are those of `ballot`, and count their senders with a `Set`. With a majority, return the value accepted under the highest ballot (by round, then by name), or `own` if nothing was accepted.",
+    {
+      text: "Compare ballots by round, as numbers, and by the proposer's name if the rounds are equal; `compareBallots` does that. The highest ballot decides, even if only one acceptor reports it.",
+      checks: ["never contradicts"],
+      when: /round 10|from proposer/,
+    },
+    {
+      text: '`0`, `""` and `false` are values like any other. Test for `null`, because `||` and `if (value)` take them for nothing.',
+      checks: ["any promises"],
+      when: /\dC: expected \{ value: (?:0|""|false) /,
+    },
   ],
   difference:
     "The reference solution compares ballots by round and then by name, and goes through the promises only once.",
@@ -95,7 +113,11 @@ export default grading.exercise({
       run(answer) {
         const twice = [promise("A"), promise("A")];
         grading.expectEqual(proposes(answer, twice), null, "the proposal after A's promise has come twice");
-        grading.expectEqual(proposes(answer, [...twice, promise("B")]), { value: "own" }, "the proposal after A's promise has come twice, and B's once");
+        grading.expectEqual(
+          proposes(answer, [...twice, promise("B")]),
+          { value: "own" },
+          "the proposal after A's promise has come twice, and B's once",
+        );
       },
     }),
     grading.example({
@@ -104,8 +126,16 @@ export default grading.exercise({
       hint: "Which ballot is each of these promises for?",
       run(answer) {
         const late = promise("B", "Ann", ballot(1), ballot(8, "C"));
-        grading.expectEqual(proposes(answer, [promise("A"), late]), null, "the proposal for 9C after A has promised 9C, and B only 8C");
-        grading.expectEqual(proposes(answer, [promise("A"), promise("C")]), { value: "own" }, "the proposal for 9C after A and C have promised it");
+        grading.expectEqual(
+          proposes(answer, [promise("A"), late]),
+          null,
+          "the proposal for 9C after A has promised 9C, and B only 8C",
+        );
+        grading.expectEqual(
+          proposes(answer, [promise("A"), promise("C")]),
+          { value: "own" },
+          "the proposal for 9C after A and C have promised it",
+        );
       },
     }),
     grading.example({
@@ -115,7 +145,11 @@ export default grading.exercise({
       run(answer) {
         const two = [promise("A", "Ann", ballot(3)), promise("B", "Bob", ballot(5))];
         for (const promises of [two, two.toReversed()])
-          grading.expectEqual(proposes(answer, promises), { value: "Bob" }, "the proposal if A had accepted Ann under 3A, and B Bob under 5A");
+          grading.expectEqual(
+            proposes(answer, promises),
+            { value: "Bob" },
+            "the proposal if A had accepted Ann under 3A, and B Bob under 5A",
+          );
         const late = [promise("A", "Ann", ballot(9), ballot(11)), promise("B", "Bob", ballot(10), ballot(11))];
         grading.expectEqual(
           asks(answer, { ballot: ballot(11), own: "own", acceptors: ["A", "B", "C"], promises: late }),
@@ -165,7 +199,12 @@ export default grading.exercise({
         const twice = promises.flatMap((one) => (random.chance(0.8) ? [one] : [one, one]));
         return [{ ballot: current, own: random.pick(["own", 0, "", false]), acceptors, promises: twice }];
       },
-      describe: ([waiting]) => `the proposal for ballot ${grading.codeText(waiting.ballot)}`,
+      describe: ([{ ballot: current, promises }]) => {
+        const counted = new Set(
+          promises.filter((one) => compareBallots(one.ballot, current) === 0).map(({ from }) => from),
+        );
+        return `the proposal for ballot ${grading.codeText(current)}${counted.size < promises.length ? ", with a late or repeated promise" : ""}`;
+      },
       expected: byTheBook,
       call: (answer, [waiting]) => asks(answer, waiting),
     }),

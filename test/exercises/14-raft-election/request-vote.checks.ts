@@ -80,14 +80,36 @@ export default grading.exercise({
   kind: "write",
   stateless: true,
   exports: ["requestVote"],
-  harm: { stories: raftStories("requestVote"), rule: { requestVote: raftElectionHandlers.requestVote }, describe: voteText },
+  notation: (value) => ("electionTimeoutMs" in Object(value) ? "config" : undefined),
+  harm: {
+    stories: raftStories("requestVote"),
+    rule: { requestVote: raftElectionHandlers.requestVote },
+    describe: voteText,
+  },
   hints: [
-{ text: "Begin with the term. A higher one is adopted even if the vote is refused. Which role does the server have then, and what must it forget?", checks: ["a higher term is adopted", "saved before the reply"] },
-{ text: "Compare the logs by the *term* of their last entry first. Their lengths count only if these terms are equal.", checks: ["later last term"] },
-"Work in this order: adopt a higher term (reset `role`, `votedFor` and, if you like, `votesGranted`, then save); decide; record the vote and save it; reply.",
-{ text: "Restart the election timer when you give a vote, and not when you refuse. Only a leader that steps down needs more: it cancels its heartbeats, and sets the election timer that it did not have.", checks: ["the first candidate", "a higher term is adopted", "only a vote restarts"], when: /timer|heartbeats/ },
-{ text: "The server may crash right after its reply. Save every change of `currentTerm` or `votedFor` before `out.send`, also when you refuse.", checks: ["saved before the reply", "two candidates"], when: /saved before|lead/ },
-{ text: "Vote only if the request has the server's current term, `votedFor` is empty or already this candidate, and the log is at least as up to date. Record the vote in `votedFor`. An older term changes nothing, and the reply has the server's own term.", checks: ["the first candidate", "from an old term", "any candidate"] }
+    {
+      text: "Begin with the term. A higher one is adopted even if the vote is refused. Which role does the server have then, and what must it forget?",
+      checks: ["a higher term is adopted", "saved before the reply"],
+    },
+    {
+      text: "Compare the logs by the *term* of their last entry first. Their lengths count only if these terms are equal.",
+      checks: ["later last term"],
+    },
+    "Work in this order: adopt a higher term (reset `role`, `votedFor` and, if you like, `votesGranted`, then save); decide; record the vote and save it; reply.",
+    {
+      text: "Restart the election timer when you give a vote, and not when you refuse. Only a leader that steps down needs more: it cancels its heartbeats, and sets the election timer that it did not have.",
+      checks: ["the first candidate", "a higher term is adopted", "only a vote restarts"],
+      when: /timer|heartbeats/,
+    },
+    {
+      text: "The server may crash right after its reply. Save every change of `currentTerm` or `votedFor` before `out.send`, also when you refuse.",
+      checks: ["saved before the reply", "two candidates"],
+      when: /saved before|lead/,
+    },
+    {
+      text: "Vote only if the request has the server's current term, `votedFor` is empty or already this candidate, and the log is at least as up to date. Record the vote in `votedFor`. An older term changes nothing, and the reply has the server's own term.",
+      checks: ["the first candidate", "from an old term", "any candidate"],
+    },
   ],
   difference:
     "The reference solution also replies when it refuses, so that a candidate of an old term learns the new one.",

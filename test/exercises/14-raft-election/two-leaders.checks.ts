@@ -24,10 +24,22 @@ export default grading.exercise({
   kind: "break",
   exports: ["schedule"],
   hints: [
-{ text: "Any two majorities of three servers have one server in common. That server must vote for both leaders. When would it do that?", checks: ["two servers lead"] },
-{ text: "Let B vote for A, crash and restart. Which other server can ask B for a vote in the same term?", checks: ["two servers lead"] },
-{ text: "A's timer, A's request to B, B's crash and restart, C's timer, C's request to B; then both votes arrive.", checks: ["two servers lead", "at most"] },
-{ text: "Look at the first move that is not possible. A message can arrive only after it was sent, and `nth` counts each pair of sender and receiver separately, from 1.", checks: ["every move"] }
+    {
+      text: "Any two majorities of three servers have one server in common. That server must vote for both leaders. When would it do that?",
+      checks: ["two servers lead"],
+    },
+    {
+      text: "Let B vote for A, crash and restart. Which other server can ask B for a vote in the same term?",
+      checks: ["two servers lead"],
+    },
+    {
+      text: "A's timer, A's request to B, B's crash and restart, C's timer, C's request to B; then both votes arrive.",
+      checks: ["two servers lead", "at most"],
+    },
+    {
+      text: "Look at the first move that is not possible. A message can arrive only after it was sent, and `nth` counts each pair of sender and receiver separately, from 1.",
+      checks: ["every move"],
+    },
   ],
   difference: "The reference solution has eight moves, and no schedule has fewer.",
   checks: [

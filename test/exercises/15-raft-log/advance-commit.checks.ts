@@ -64,15 +64,38 @@ export default grading.exercise({
   stateless: true,
   exports: ["advanceCommit"],
   notation: logNotation,
-  harm: { stories: raftStories("advanceCommit"), rule: { advanceCommit: byTheBook }, describe: ({ result }) => (result === 0 ? "commits nothing" : `commits up to entry ${String(result)}`) },
+  harm: {
+    stories: raftStories("advanceCommit"),
+    rule: { advanceCommit: byTheBook },
+    describe: ({ result }) => (result === 0 ? "commits nothing" : `commits up to entry ${String(result)}`),
+  },
   hints: [
-{ text: "Sort the members' indices as numbers, the highest first. Where in this list is the highest index that more than half of the members have reached? The leader counts once.", checks: ["three of five", "any leader"] },
-{ text: "With five members, three have reached the third highest index. With four members, the answer is the third highest too: two of four are not a majority.", checks: ["three of five", "two of four"] },
-{ text: "Figure 8: an entry from an older term is not safe just because a majority holds it. An entry from the leader's own term is, and it makes all entries before it safe.", checks: ["could replace", "own term"] },
-"Use `log.length` as the leader's own index, and sort with `(a, b) => b - a`. Take the log index at position `Math.floor(members.length / 2)` of the sorted list. Return it if it is above `commitIndex` and its entry is from `currentTerm`; otherwise return `commitIndex`.",
-{ text: "What is committed stays committed, even if `matchIndex` is behind. Never return less than `commitIndex`.", checks: ["never goes down"] },
-{ text: "The leader is one of `members`, so count it exactly once. It holds `log.length` entries, whatever `matchIndex` says about it.", checks: ["counts once"] },
-{ text: "Which entry's term do you test? It must be the entry that you commit, and entry n is `log[n - 1]`.", checks: ["own term", "any leader"], when: /\[term (\d+)\][^;]*\[term (?!\1\])/ }
+    {
+      text: "Sort the members' indices as numbers, the highest first. Where in this list is the highest index that more than half of the members have reached? The leader counts once.",
+      checks: ["three of five", "any leader"],
+    },
+    {
+      text: "With five members, three have reached the third highest index. With four members, the answer is the third highest too: two of four are not a majority.",
+      checks: ["three of five", "two of four"],
+    },
+    {
+      text: "Figure 8: an entry from an older term is not safe just because a majority holds it. An entry from the leader's own term is, and it makes all entries before it safe.",
+      checks: ["could replace", "own term"],
+    },
+    "Use `log.length` as the leader's own index, and sort with `(a, b) => b - a`. Take the log index at position `Math.floor(members.length / 2)` of the sorted list. Return it if it is above `commitIndex` and its entry is from `currentTerm`; otherwise return `commitIndex`.",
+    {
+      text: "What is committed stays committed, even if `matchIndex` is behind. Never return less than `commitIndex`.",
+      checks: ["never goes down"],
+    },
+    {
+      text: "The leader is one of `members`, so count it exactly once. It holds `log.length` entries, whatever `matchIndex` says about it.",
+      checks: ["counts once"],
+    },
+    {
+      text: "Which entry's term do you test? It must be the entry that you commit, and entry n is `log[n - 1]`.",
+      checks: ["own term", "any leader"],
+      when: /\[term (\d+)\][^;]*\[term (?!\1\])/,
+    },
   ],
   difference: "The reference solution sorts the indices once. Trying each index in turn works just as well.",
   checks: [

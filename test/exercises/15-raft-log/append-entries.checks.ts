@@ -99,11 +99,24 @@ export default grading.exercise({
     },
   },
   hints: [
-"Ask four questions in this order. Is the leader's term old? Does the log have the entry before the new ones? Which of the new entries does it already have? What is known to be committed?",
-{ text: "Compare each new entry with the log, and add only what is missing. Remove entries only if there is a conflict: the same index, a different term. Then remove everything from there on.", checks: ["conflicts is removed", "a late message", "any follower"] },
-{ text: "The request confirms the log only up to `prevLogIndex + entries.length`. So it cannot commit any entry after that index. A refused request commits nothing, and `commitIndex` never falls.", checks: ["the commit index rises", "any follower"], when: /commitIndex/ },
-{ text: "Entry n is `log[n - 1]`. Unless `prevLogIndex` is 0, the follower needs an entry there whose term equals `prevLogTerm`. All new entries go after it, into a copy of the log.", checks: ["new entries are appended", "a follower without"] },
-{ text: "Compare the terms first. A lower term is refused, and changes nothing. A higher one belongs in every server that you return, also with a refusal.", checks: ["older term", "higher term"] }
+    "Ask four questions in this order. Is the leader's term old? Does the log have the entry before the new ones? Which of the new entries does it already have? What is known to be committed?",
+    {
+      text: "Compare each new entry with the log, and add only what is missing. Remove entries only if there is a conflict: the same index, a different term. Then remove everything from there on.",
+      checks: ["conflicts is removed", "a late message", "any follower"],
+    },
+    {
+      text: "The request confirms the log only up to `prevLogIndex + entries.length`. So it cannot commit any entry after that index. A refused request commits nothing, and `commitIndex` never falls.",
+      checks: ["the commit index rises", "any follower"],
+      when: /commitIndex/,
+    },
+    {
+      text: "Entry n is `log[n - 1]`. Unless `prevLogIndex` is 0, the follower needs an entry there whose term equals `prevLogTerm`. All new entries go after it, into a copy of the log.",
+      checks: ["new entries are appended", "a follower without"],
+    },
+    {
+      text: "Compare the terms first. A lower term is refused, and changes nothing. A higher one belongs in every server that you return, also with a refusal.",
+      checks: ["older term", "higher term"],
+    },
   ],
   difference: "The reference solution keeps the old array if nothing changes. A real server then has nothing to save.",
   checks: [
@@ -115,7 +128,7 @@ export default grading.exercise({
         const request = { prevLogIndex: 2, prevLogTerm: 1, entries: entries("33", 3) };
         const { server, success } = ask(answer, follower("11"), request);
         expectLog(server, "1133", "after entries 3 and 4 arrive");
-grading.expectEqual(success, true, "`success`, after entries 3 and 4 arrive");
+        grading.expectEqual(success, true, "`success`, after entries 3 and 4 arrive");
       },
       largeCase(answer) {
         const { server } = ask(answer, follower("11"), {
@@ -137,7 +150,7 @@ grading.expectEqual(success, true, "`success`, after entries 3 and 4 arrive");
       run(answer) {
         const missing = ask(answer, follower("1"), { prevLogIndex: 2, prevLogTerm: 1, entries: entries("3", 3) });
         grading.expectEqual(missing.success, false, "`success`, when entry 2 is missing");
-expectLog(missing.server, "1", "when entry 2 is missing");
+        expectLog(missing.server, "1", "when entry 2 is missing");
         const other = ask(answer, follower("12"), { prevLogIndex: 2, prevLogTerm: 1, entries: entries("3", 3) });
         grading.expectEqual(other.success, false, "`success`, when entry 2 has term 2 and the request says term 1");
         const older = ask(answer, follower("11"), { prevLogIndex: 2, prevLogTerm: 2, entries: entries("3", 3) });
@@ -154,10 +167,10 @@ expectLog(missing.server, "1", "when entry 2 is missing");
         const old = { term: 2, prevLogIndex: 1, prevLogTerm: 1, entries: entries("2", 2), leaderCommit: 2 };
         const { server, success } = ask(answer, follower("11"), old);
         const when = "of a follower in term 3 after a request from term 2";
-grading.expectEqual(success, false, `\`success\` ${when}`);
-expectLog(server, "11", when);
-grading.expectEqual(server.currentTerm, 3, `currentTerm ${when}`);
-grading.expectEqual(server.commitIndex, 0, `commitIndex ${when}`);
+        grading.expectEqual(success, false, `\`success\` ${when}`);
+        expectLog(server, "11", when);
+        grading.expectEqual(server.currentTerm, 3, `currentTerm ${when}`);
+        grading.expectEqual(server.commitIndex, 0, `commitIndex ${when}`);
         const current = ask(answer, follower("11"), { prevLogIndex: 2, prevLogTerm: 1 });
         grading.expectEqual(current.success, true, "`success` of a heartbeat from the follower's own term");
       },
@@ -192,7 +205,7 @@ grading.expectEqual(server.commitIndex, 0, `commitIndex ${when}`);
         const late = { prevLogIndex: 1, prevLogTerm: 1, entries: entries("1", 2) };
         const { server, success } = ask(answer, follower("1133"), late);
         expectLog(server, "1133", "after entry 2 arrives again");
-grading.expectEqual(success, true, "`success`, after entry 2 arrives again");
+        grading.expectEqual(success, true, "`success`, after entry 2 arrives again");
       },
     }),
     grading.example({

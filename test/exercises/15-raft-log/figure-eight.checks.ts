@@ -33,10 +33,22 @@ export default grading.exercise({
   kind: "break",
   exports: ["schedule"],
   hints: [
-{ text: "A's entry of term 1 must reach a majority *late*: in term 3, when another server already has an entry of term 2.", checks: ["is lost"] },
-{ text: "B is elected in term 2 with C's vote, and its entry reaches no other server. A must hear of term 2 before it can become a candidate in term 3.", checks: ["is lost"] },
-{ text: "Once A has counted its entry on two of the three servers, B needs one vote besides its own to be elected again. C grants that vote, because B's last entry is from term 2 and C's is from term 1.", checks: ["is lost", "at most"] },
-{ text: "Look at the first move that is not possible. A message can arrive only after it was sent, and `nth` counts each pair of sender and receiver separately, from 1.", checks: ["every move"] }
+    {
+      text: "A's entry of term 1 must reach a majority *late*: in term 3, when another server already has an entry of term 2.",
+      checks: ["is lost"],
+    },
+    {
+      text: "B is elected in term 2 with C's vote, and its entry reaches no other server. A must hear of term 2 before it can become a candidate in term 3.",
+      checks: ["is lost"],
+    },
+    {
+      text: "Once A has counted its entry on two of the three servers, B needs one vote besides its own to be elected again. C grants that vote, because B's last entry is from term 2 and C's is from term 1.",
+      checks: ["is lost", "at most"],
+    },
+    {
+      text: "Look at the first move that is not possible. A message can arrive only after it was sent, and `nth` counts each pair of sender and receiver separately, from 1.",
+      checks: ["every move"],
+    },
   ],
   difference:
     "The reference solution has fifteen moves, the fewest possible within four terms. It saves moves by letting B request votes for term 4 early; the request arrives late.",

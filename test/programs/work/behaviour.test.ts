@@ -17,6 +17,15 @@ describe.each(Object.entries(places))("in %s", (_where, open) => {
     expect(await answers.isStarted(id)).toBe(true);
   });
 
+  test("the hint for a failure comes first, and the stored count still means the first hints", async () => {
+    const { attempts } = workIn((await open()).store);
+    const failure = { hintOrder: [7, 2] };
+    expect((await attempts.hint(id, false, failure)).hints).toEqual(["Look again."]);
+    expect((await attempts.all())[id]!.hintsShown).toBe(0);
+    expect((await attempts.hint(id, false, failure)).hints).toEqual(["Look again.", "Look."]);
+    expect((await attempts.all())[id]!.hintsShown).toBe(2);
+  });
+
   test("a reset keeps the answer, each text once, and the newest comes first", async () => {
     const { answers } = workIn((await open()).store);
     for (const text of ["one", "two", "one"]) {

@@ -94,7 +94,11 @@ function Drawing({ bundle, chapter, cellId }: CellContext & { readonly bundle: o
 }
 
 /** The story that opens a result: the harm, the moves that lead to it, and their narrated run. */
-export function HarmStory({ harm, chapter, cellId }: CellContext & { readonly harm: NonNullable<ExerciseResult["harm"]> }): JSX.Element {
+export function HarmStory({
+  harm,
+  chapter,
+  cellId,
+}: CellContext & { readonly harm: NonNullable<ExerciseResult["harm"]> }): JSX.Element {
   const { sentence, lines, mark, figure, bundle } = harm;
   return (
     <div class="harm" role="group" aria-label={harmTitle}>
@@ -107,7 +111,11 @@ export function HarmStory({ harm, chapter, cellId }: CellContext & { readonly ha
           </li>
         ))}
       </ol>
-      {bundle ? <Drawing bundle={bundle} chapter={chapter} cellId={cellId} /> : figure && <pre tabIndex={0}>{figure}</pre>}
+      {bundle ? (
+        <Drawing bundle={bundle} chapter={chapter} cellId={cellId} />
+      ) : (
+        figure && <pre tabIndex={0}>{figure}</pre>
+      )}
     </div>
   );
 }

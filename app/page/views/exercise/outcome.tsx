@@ -53,7 +53,11 @@ export function CheckRow({
 }: ResultContext & { readonly check: Check }): JSX.Element {
   const { name, passed, points, maxPoints, coverage, note } = check;
   if (isUnchecked(check, result.problems))
-    return <li class="check soft">{name} · {isStopped(check) ? "stopped" : "not checked"}</li>;
+    return (
+      <li class="check soft">
+        {name} · {isStopped(check) ? "stopped" : "not checked"}
+      </li>
+    );
   return (
     <li class={passed ? "check is-right" : "check is-wrong"}>
       <div class="check-line">

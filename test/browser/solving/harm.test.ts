@@ -1,0 +1,62 @@
+/** A wrong rule of Raft comes back as a narrated story with the hint for its mistake, with a server and on a site. */
+import { join } from "node:path";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { readMutant } from "../../../app/grade/mutants/read";
+import { firstFailure } from "../support/answer-lines";
+import { copyOfTheCourse } from "../support/course";
+import { launch, newContext, open, scrollTo, serve } from "../support/harness";
+import { sharedSite } from "../support/shared-site";
+import { serveFolder } from "../support/static-server";
+
+const chapter = "15-raft-log";
+const id = `${chapter}/advance-commit`;
+const { source } = readMutant(join(import.meta.dirname, "../../.."), id, "counts-older-terms");
+
+let browser: Browser;
+beforeAll(async () => void (browser = await launch()));
+afterAll(() => browser?.close());
+
+async function expectStory(page: Page): Promise<void> {
+  const failure = await firstFailure(page, id, source);
+  const story = page.getByRole("group", { name: "What your code does to its users" });
+  expect(await story.locator(".harm-sentence").innerText()).toContain("his booking is gone");
+  expect(await story.locator(".harm-mark").innerText()).toContain("commits up to entry 2");
+  await scrollTo(story);
+  await story.locator(".player-host[data-narrated]").waitFor();
+  await failure.getByRole("button", { name: "Hint 1 of" }).click();
+  expect(await failure.getByRole("list", { name: "Hints" }).innerText()).toContain("Figure 8");
+  const folder = process.env["PICTURES"];
+  if (folder === undefined) return;
+  await page.setViewportSize({ width: 1280, height: 2000 });
+  await page.locator(`[data-exercise="${id}"] .outcome`).screenshot({ path: `${folder}/harm.png` });
+}
+
+test("with a server", async () => {
+  const course = copyOfTheCourse("committed", [chapter]);
+  const server = await serve(course, true);
+  const context = await newContext(browser, server);
+  try {
+    const { page, faults } = await open(context, server, chapter);
+    await expectStory(page);
+    expect(faults).toEqual([]);
+  } finally {
+    await context.close();
+    await server.close();
+    course.remove();
+  }
+});
+
+test("on a site", { tags: "release" }, async () => {
+  const files = await serveFolder(await sharedSite(), "/course/");
+  const site = { origin: files.address.replace(/\/$/, ""), enter: async () => {} };
+  const context = await newContext(browser, site);
+  try {
+    const { page, faults } = await open(context, site, chapter);
+    await expectStory(page);
+    expect(faults).toEqual([]);
+  } finally {
+    await context.close();
+    await files.close();
+  }
+});

@@ -1,0 +1,147 @@
+/** A failed check opens with its harm, tells one failure in the chapter's terms, and leads to the hint for it. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { grading } from "distlab";
+import { describe, expect, test } from "vitest";
+import { readMutant } from "../../../app/grade/mutants/read";
+import { playerMimeType } from "../../../lib/draw/player/model";
+import { heightOf } from "../../../lib/grade/feedback/fit";
+import { resultBundles } from "../../../lib/grade/feedback/shown-result";
+
+const root = join(import.meta.dirname, "../../..");
+const commit = "15-raft-log/advance-commit";
+const textOf = (id: string, file: "stub" | "solution"): string =>
+  readFileSync(grading.exerciseFiles(root, id)[file], "utf8");
+const checked = (id: string, source: string, options: Partial<grading.CheckFileOptions> = {}) =>
+  grading.checkFile({ root, id, source, types: false, ...options });
+const reportOf = (result: grading.ExerciseResult): string =>
+  grading.explainResult(result, { diagram: false, maxLines: 37 });
+
+test("the mistake of figure 8 loses Sam's seat, and the story changes no score", async () => {
+  const { source } = readMutant(root, commit, "counts-older-terms");
+  const [result, plain] = [await checked(commit, source), await checked(commit, source, { drawings: "none" })];
+  expect([plain.harm, plain.checks]).toEqual([undefined, result.checks]);
+  const { lines, mark, figure } = result.harm!;
+  // An earlier call differs from the rule too, but does no harm yet.
+  expect(mark!.text).toMatch(/commits up to entry 2\. The rule commits up to entry 1\./);
+  expect(lines[mark!.line]).toContain("Sam is told: booked");
+  expect(figure).toMatch(/A +\[term 1\] +\[Sam/);
+  expect(reportOf(result)).toMatch(/his booking is gone[^]*log \[term 1\]\[term 2\]: expected 0, got 2/);
+  expect(grading.loadExercise(root, commit).hints[result.hintOrder![0]! - 1]).toMatch(/^Figure 8/);
+  expect(JSON.stringify(resultBundles(result)[1]![playerMimeType])).toContain("his booking is gone");
+  const noisy = { ...result, printed: Array(100).fill("x".repeat(150)), typeErrors: Array(9).fill("line 1: no") };
+  expect(heightOf([reportOf(noisy)])).toBeLessThanOrEqual(37);
+});
+
+test("a stub gets no story, and its hints in order, whatever its comments", async () => {
+  const { harm, hintOrder, untouched } = await checked(commit, `${textOf(commit, "stub")}// later`);
+  expect([harm, hintOrder, untouched]).toEqual([undefined, undefined, true]);
+});
+
+test("an endless loop that only a story reaches costs nothing", async () => {
+  const { source } = readMutant(root, commit, "counts-older-terms");
+  const result = await checked(commit, source.replace("): number {", '$& while (leader.log[0]?.command === "null");'));
+  expect([result.score, result.problems, result.harm]).toEqual([6, [], undefined]);
+});
+
+test("a run that a later check has found comes before the small case", () => {
+  const failed = { kind: "example", points: 0, maxPoints: 1, passed: false } as const;
+  const run = {
+    sentence: "",
+    lines: Array.from({ length: 50 }, (_, at) => `event ${at}`),
+    size: 50,
+    diagram: "",
+    bundle: {},
+  };
+  const checks = [
+    { ...failed, name: "a", message: "small", calls: ["f()"] },
+    { ...failed, name: "b", message: "paid twice", run },
+  ];
+  const result = {
+    id: "00-a/b",
+    title: "B",
+    score: 0,
+    maxScore: 2,
+    passed: false,
+    checks,
+    typeErrors: [],
+    problems: [],
+    printed: [],
+    milliseconds: 1,
+  };
+  const report = reportOf(result);
+  expect(report).toMatch(/paid twice[^]*event 49[^]*small/);
+  expect(heightOf([report])).toBe(37);
+  expect(report.match(/\d\. event/g)!.length + Number(/(\d+) more lines/.exec(report)![1])).toBe(50);
+  expect(reportOf({ ...result, untouched: true })).not.toContain("paid twice");
+});
+
+test("what was not checked gets no cross", async () => {
+  const id = "14-raft-election/two-leaders";
+  const slip = await checked(id, textOf(id, "solution").replace("nth: 1", "nth: 5"));
+  expect(reportOf(slip)).toContain("– the schedule has at most 12 moves  not checked");
+  expect(reportOf(await checked(id, "export const = ;"))).not.toContain("✗");
+  expect(reportOf(await checked(id, textOf(id, "solution")))).toContain("You did it");
+});
+
+test("the chapter's helper may be imported", async () => {
+  const id = "13-paxos/proposer";
+  const source = textOf(id, "solution").replace(
+    "isAbove(accepted, highest)",
+    "compareBallots(accepted.ballot, highest.ballot) > 0",
+  );
+  expect(source).toContain("compareBallots(");
+  expect(await checked(id, `import { compareBallots } from "distlab";\n${source}`)).toMatchObject({
+    problems: [],
+    passed: true,
+  });
+});
+
+const createLock = () => {
+  let holders = 0;
+  return { take: () => ++holders === 1 };
+};
+
+const twoClients: grading.StoryScript = (story, answer) => {
+  const lock = answer.create("createLock");
+  story.message("Ann", "Lock", "Take", { lost: true });
+  story.restart("Ann");
+  const holders = ["Ann", "Bob"].filter((name) => {
+    story.message(name, "Lock", "Take");
+    const isGranted = lock.call("take");
+    story.message("Lock", name, isGranted ? "Granted" : "Refused");
+    story.say(`${name} is ${isGranted ? "granted" : "refused"} the lock.`);
+    return isGranted;
+  });
+  if (holders.length === 2) story.broken("Both hold the lock.");
+  if (holders.length === 0) story.unanswered("Nobody gets the lock.");
+};
+
+describe("a teacher's exercise", () => {
+  const checks = ["one holder", "one waiter"].map((name) => grading.example({ name, points: 1, run() {} }));
+  const options = { kind: "write", exports: ["createLock"], hints: ["a", "b"], difference: "", checks } as const;
+
+  test("can tell a story without a protocol, which is drawn and marked", () => {
+    const exercise = grading.exercise({ ...options, harm: { stories: [twoClients], rule: { createLock } } });
+    const errors: unknown[] = [];
+    const harmOf = (create: typeof createLock) =>
+      grading.findHarm(exercise, grading.directAnswer({ createLock: create }), (error) => errors.push(error));
+    const harm = harmOf(() => ({ take: () => true }))!;
+    expect(errors).toEqual([]);
+    expect(harm.mark).toEqual({ line: 1, text: expect.stringContaining("returns true. The rule returns false.") });
+    expect(harm.bundle!["image/svg+xml"]).toContain("Granted");
+    expect(harmOf(() => ({ take: () => false }))!.kind).toBe("no answer");
+    expect(harmOf(createLock)).toBeUndefined();
+  });
+
+  test("keeps a plain list of hints, and must tie a hint to one check that exists", () => {
+    expect(grading.exercise(options).hintTies).toBeUndefined();
+    const tiedTo = (part: string) => grading.exercise({ ...options, hints: ["a", { text: "b", checks: [part] }] });
+    expect(tiedTo("waiter")).toMatchObject({
+      hints: ["a", "b"],
+      hintTies: [{ checks: [] }, { checks: ["one waiter"] }],
+    });
+    expect(() => tiedTo("one")).toThrow("fits 2 checks");
+    expect(() => tiedTo("two")).toThrow("fits 0 checks");
+  });
+});

@@ -1,0 +1,79 @@
+/** Every exercise with stories: they harm no right answer, and tell the harm of wrong ones in a short report. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { runInThisContext } from "node:vm";
+import * as distlab from "distlab";
+import { transformSync } from "esbuild";
+import { describe, expect, test } from "vitest";
+import { variantsOf } from "../../../app/grade/mutants/examine";
+import { harmOf } from "../../../app/grade/mutants/harm";
+import { readMutants } from "../../../app/grade/mutants/read";
+import { heightOf } from "../../../lib/grade/feedback/fit";
+import { keptPrograms } from "../../formats/programs/read";
+import { sampledIf } from "../../support/sample";
+
+const { grading } = distlab;
+const root = join(import.meta.dirname, "../../..");
+const ids = grading
+  .exerciseIds(root)
+  .filter((id) => /\bharm[:,]/.test(readFileSync(grading.exerciseFiles(root, id).checks, "utf8")));
+
+const codeOf = (source: string): string =>
+  transformSync(source, { loader: "ts", format: "cjs", minifyWhitespace: true }).code;
+
+function exportsOf(code: string): object {
+  const module = { exports: {} };
+  runInThisContext(`(module, require) => {${code}}`)(module, () => distlab);
+  return module.exports;
+}
+
+test("the exercises with stories are found", () => expect(ids).toContain("15-raft-log/advance-commit"));
+
+describe.each(ids)("%s", (id) => {
+  const exercise = grading.loadExercise(root, id);
+  const { solution } = grading.exerciseFiles(root, id);
+  const harmTo = (implementation: object) => {
+    const errors: unknown[] = [];
+    const { bundle: _bundle, ...harm } =
+      grading.findHarm(exercise, grading.directAnswer(implementation), (error) => errors.push(error)) ?? {};
+    expect(errors).toEqual([]);
+    return harm;
+  };
+
+  test("no story harms the solution", () =>
+    expect(harmTo(exportsOf(codeOf(readFileSync(solution, "utf8"))))).toEqual({}));
+
+  test("no story harms the rule, a variant or an earlier solution", sampledIf(id.endsWith("/advance-commit")), () => {
+    const earlier = keptPrograms.flatMap(({ solutions }) => solutions[id] ?? []);
+    const sources = [...variantsOf(root, id).map((path) => readFileSync(path, "utf8")), ...earlier];
+    for (const code of new Set(sources.map(codeOf))) expect(harmTo(exportsOf(code)), code).toEqual({});
+    if (exercise.harm!.rule) expect(harmTo(exercise.harm!.rule)).toEqual({});
+  });
+
+  // Some mistakes only waste work, so not every wrong answer has a harm to show.
+  test(
+    "half of the wrong answers or more show their harm, within 40 lines",
+    { tags: "release", timeout: 300_000 },
+    async () => {
+      const { mutants } = readMutants(root, id);
+      const harmless: string[] = [];
+      for (const { name, source } of mutants) {
+        const result = await grading.checkFile({ root, id, source, types: false });
+        const { harm, hintOrder } = result;
+        if (harmOf(result) === undefined) harmless.push(name);
+        expect(hintOrder?.[0], `the hint for ${name}`).toBeDefined();
+        expect(heightOf([grading.explainResult(result, { diagram: false, maxLines: 37 })]), name).toBeLessThanOrEqual(
+          37,
+        );
+        if (harm === undefined) continue;
+        // Playing it here shows the error that the judge has passed over.
+        if (harm.bundle === undefined) harmTo(exportsOf(codeOf(source)));
+        expect(harm.bundle, `the run of ${name}`).toBeDefined();
+        expect(harm.lines.length, name).toBeLessThanOrEqual(9);
+        if (harm.kind === "broken promise" && exercise.harm!.rule)
+          expect(harm.mark, `the mark of ${name}`).toBeDefined();
+      }
+      expect(harmless.length, harmless.join(", ")).toBeLessThanOrEqual(mutants.length / 2);
+    },
+  );
+});

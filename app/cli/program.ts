@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Command, CommanderError } from "commander";
 import { errorCode } from "../work/disk/files";
-import { commands } from "./commands";
+import { commandGroups, commands } from "./commands";
 import type { Context } from "./context";
 import { CommandError, exitCodes, UsageError } from "./errors";
 import { nearest } from "./suggest";
@@ -49,14 +49,15 @@ function createProgram(context: Context): Command {
     .description("A runnable course in distributed systems.")
     .version(readVersion(context.root), "-V, --version", "print the version")
     .helpOption("-h, --help", "show this help")
-    .helpCommand("help [command]", "show the help of a command")
     .addHelpText("after", helpFooter)
     .usage("<command> [options]");
   configureCommand(program, context);
-  for (const { name, usage, summary } of commands) {
-    configureCommand(program.command(name).description(summary).usage(usage), context);
+  for (const [heading, entries] of Object.entries(commandGroups)) {
+    program.commandsGroup(`${heading}:`);
+    for (const { name, usage, summary } of entries)
+      configureCommand(program.command(name).description(summary).usage(usage), context);
   }
-  return program;
+  return program.helpCommand("help [command]", "show the help of a command");
 }
 
 function readVersion(root: string): string {

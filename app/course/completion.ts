@@ -1,14 +1,14 @@
 // Computes how much of a chapter the learner has completed, for the page and the command line. A chapter is done when
-// the exercises of its main path are passed and the predictions there are answered.
-import type { DeeperTasks } from "./contract";
-import { withoutOptional } from "./optional-exercises";
+// the exercises of its main path are passed and the predictions there are answered, today's or an earlier release's.
+import type { TaskIds } from "./contract";
 
 /** A chapter's exercises and predictions, with the learner's results. */
 export interface ChapterTasks {
   /** Each exercise's maximum score (`points`; null if it has no checks), and the learner's `best` score. */
   readonly exercises: readonly { readonly id: string; readonly points: number | null; readonly best: number }[];
   readonly predictions: readonly { readonly id: string; readonly answered: boolean }[];
-  readonly deeper?: DeeperTasks | undefined;
+  readonly deeper?: TaskIds | undefined;
+  readonly earlierTasks?: readonly TaskIds[] | undefined;
 }
 
 export interface ChapterCompletion {
@@ -23,12 +23,17 @@ export interface ChapterCompletion {
   readonly done: boolean;
 }
 
-/** A chapter without its optional exercises, and without the exercises and predictions of its deeper sections. */
+/** A chapter without the exercises and predictions of its deeper sections. */
 export const withMainTasks = <Tasks extends ChapterTasks>(chapter: Tasks): Tasks => ({
   ...chapter,
-  exercises: withoutOptional(chapter.exercises).filter(({ id }) => !chapter.deeper?.exercises.includes(id)),
+  exercises: chapter.exercises.filter(({ id }) => !chapter.deeper?.exercises.includes(id)),
   predictions: chapter.predictions.filter(({ id }) => !chapter.deeper?.predictions.includes(id)),
 });
+
+/** A prediction that the chapter no longer asks is not required. */
+const hasCompleted = ({ exercises, predictions }: ChapterTasks, tasks: TaskIds): boolean =>
+  tasks.exercises.every((task) => exercises.some(({ id, points, best }) => id === task && best >= (points ?? 1))) &&
+  predictions.every(({ id, answered }) => answered || !tasks.predictions.includes(id));
 
 export function chapterCompletionOf(chapter: ChapterTasks): ChapterCompletion {
   const { exercises, predictions } = withMainTasks(chapter);
@@ -37,14 +42,15 @@ export function chapterCompletionOf(chapter: ChapterTasks): ChapterCompletion {
   const passed = passFlags.filter(Boolean).length;
   const answered = predictions.filter((prediction) => prediction.answered).length;
   const taskCount = passFlags.length + predictions.length;
-  const fraction = taskCount === 0 ? 0 : (passed + answered) / taskCount;
+  const wasDone = chapter.earlierTasks?.some((tasks) => hasCompleted(chapter, tasks)) === true;
+  const fraction = wasDone ? 1 : (passed + answered) / Math.max(1, taskCount);
   return {
     passed,
     exercises: passFlags.length,
     answered,
     predictions: predictions.length,
     fraction,
-    done: taskCount > 0 && fraction === 1,
+    done: fraction === 1,
   };
 }
 

@@ -135,8 +135,12 @@ export interface Chapter {
   readonly cells: readonly string[];
   /** The questions in which the chapter asks the reader to predict a cell's result. */
   readonly predictions: readonly { readonly id: string; readonly answered: boolean }[];
-  /** Omitted if all exercises and predictions are on the main path. */
-  readonly deeper?: DeeperTasks | undefined;
+  /** The tasks of the deeper sections, without which the chapter is done. Omitted if there are none. */
+  readonly deeper?: TaskIds | undefined;
+  /** The main tasks of earlier releases. Each of these sets also completes the chapter. */
+  readonly earlierTasks?: readonly TaskIds[] | undefined;
+  /** Omitted if the chapter has no generated problems. */
+  readonly problems?: readonly ProblemRound[] | undefined;
   /** True for a notebook that the reader created, as opposed to one of the course's. */
   readonly own: boolean;
   /** The error message, if the notebook cannot be read. */
@@ -145,8 +149,15 @@ export interface Chapter {
   readonly progress: ChapterProgress | null;
 }
 
-/** The ids of the exercises and predictions in a chapter's deeper sections. The chapter is done without them. */
-export interface DeeperTasks {
+/** A round of generated problems: the id of their kind, the first one's question, and the cell that shows them. */
+export interface ProblemRound {
+  readonly id: string;
+  readonly title: string;
+  readonly cell: string;
+}
+
+/** The ids of some of a chapter's exercises and predictions. */
+export interface TaskIds {
   readonly exercises: readonly string[];
   readonly predictions: readonly string[];
 }
@@ -329,7 +340,16 @@ export interface OriginalChapter {
 
 /** An entry of the search index, with its location in a chapter. */
 export interface SearchIndexEntry {
-  readonly kind: "chapter" | "section" | "exercise" | "term" | "function" | "protocol" | "text" | "question";
+  readonly kind:
+    | "chapter"
+    | "section"
+    | "exercise"
+    | "problems"
+    | "term"
+    | "function"
+    | "protocol"
+    | "text"
+    | "question";
   /** The entry's title; for a paragraph, the heading above it. */
   readonly name: string;
   /**
@@ -358,6 +378,8 @@ export interface SettledPrediction {
   readonly chapter: string;
   readonly cell: string;
   readonly question: string;
+  /** What the review says before the question. Missing if the review does not ask it. */
+  readonly setting?: string | undefined;
   /** Missing if the cell's outputs were cleared. */
   readonly choices?: readonly string[] | undefined;
   /** The chosen answer, in its current wording. */

@@ -5,7 +5,9 @@ import { join } from "node:path";
 import { deeperSectionsOf } from "../notebook/deeper";
 import { exerciseOf } from "../notebook/exercise";
 import { readNotebook, type Notebook as NotebookModel } from "../notebook/notebook";
-import type { DeeperTasks } from "./contract";
+import type { ProblemRound, TaskIds } from "./contract";
+import { problemRoundsIn } from "./problem-rounds";
+import { earlierTasksOf } from "./released-tasks";
 import { copiesFolder } from "./folders";
 import { searchEntriesIn } from "./search-index";
 import type { NotebookSearchEntry } from "./search-index";
@@ -38,7 +40,9 @@ export interface ChapterInfo {
   readonly cells: readonly string[];
   /** Predictions with their correct answers. Must not be shown to a reader who has not answered. */
   readonly questions: readonly ChapterQuestion[];
-  readonly deeper?: DeeperTasks | undefined;
+  readonly deeper?: TaskIds | undefined;
+  readonly earlierTasks?: readonly TaskIds[] | undefined;
+  readonly problems?: readonly ProblemRound[] | undefined;
   /** The chapter's search entries. */
   readonly searchEntries: readonly NotebookSearchEntry[];
   /** True for a notebook that the reader created, as opposed to one of the course's. */
@@ -99,7 +103,7 @@ async function listBaseNames(folder: string, extension: string): Promise<string[
 export const isReadersNotebook = (id: string, metadata: Json | undefined): boolean =>
   !isObject(metadata) || (metadata["id"] ?? id) !== id;
 
-function deeperTasksOf(notebook: NotebookModel): DeeperTasks | undefined {
+function deeperTasksOf(notebook: NotebookModel): TaskIds | undefined {
   const cells = deeperSectionsOf(notebook.cells).flatMap((section) => section.cells);
   const exercises = cells.flatMap((cell) => exerciseOf(cell) ?? []);
   const predictions = questionsIn({ ...notebook, cells }).map(({ id }) => id);
@@ -110,6 +114,7 @@ function chapterInfoOf(id: string, notebook: Notebook, scope: ReadScope): Chapte
   const metadata = notebook.metadata["distlab"];
   const fields = isObject(metadata) ? metadata : {};
   const model = readNotebook(notebook);
+  const problems = problemRoundsIn(model.cells);
   return {
     id,
     path: `notebooks/${id}.ipynb`,
@@ -122,6 +127,8 @@ function chapterInfoOf(id: string, notebook: Notebook, scope: ReadScope): Chapte
     cells: notebook.cells.flatMap((cell) => (cell.cell_type === "code" ? (asText(cell["id"]) ?? []) : [])),
     questions: questionsIn(model),
     deeper: deeperTasksOf(model),
+    earlierTasks: earlierTasksOf(id, model),
+    problems: problems.length === 0 ? undefined : problems,
     searchEntries: scope === "all" ? searchEntriesIn(model) : [],
     own: isReadersNotebook(id, metadata),
     fault: null,

@@ -1,6 +1,6 @@
 /**
- * The optional exercises: the programs to repair. They are in no total, and a command takes one only if it is named.
- * They are listed by id, so that no name of a teacher's own exercise makes it optional.
+ * The exercises that are optional in grading, even on the main path: the programs to repair. They are in no total, and
+ * are graded only if named. They are listed by id, so that no name of a teacher's own exercise makes it optional.
  */
 const optionalIds: ReadonlySet<string> = new Set([
   "03-building-blocks/wrong-gate",

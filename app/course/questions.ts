@@ -112,13 +112,14 @@ export function settledPredictions(
         stored === undefined ? answerInCode : { answer: String(stored.answer), confidence: stored.confidence };
       if (response === null) return [];
       const answer = currentChoiceText(response.answer, settlement);
-      const { right, why } = settlement;
+      const { right, why, setting } = settlement;
       return [
         {
           id,
           chapter,
           cell,
           question,
+          setting,
           choices,
           answer,
           confidence: response.confidence,

@@ -5,6 +5,7 @@
 import type { PracticeAttempt, Prediction, SettledPrediction } from "./contract";
 
 const intervalsInDays = [1, 3, 7, 21];
+const firstHourOfDay = 4;
 const maxQuestions = 5;
 
 /** A prediction to ask again, or the latest missed problem of a kind, to ask one like it. */
@@ -18,8 +19,9 @@ export interface ReviewRecords {
   readonly attempts: readonly PracticeAttempt[];
 }
 
-/** The number of the day in the reader's time zone, so that an evening's miss is due the next morning. */
-const dayOf = (time: Date): number => Date.UTC(time.getFullYear(), time.getMonth(), time.getDate()) / 86_400_000;
+/** The number of the day in the reader's time zone. The hours after midnight still belong to the evening before. */
+export const dayOf = (time: Date): number =>
+  Date.UTC(time.getFullYear(), time.getMonth(), time.getDate() - Number(time.getHours() < firstHourOfDay)) / 86_400_000;
 
 /** The day from which a question is due; Infinity if it was never missed, or is right after the longest interval. */
 function dueDayOf(answers: readonly Pick<PracticeAttempt, "isRight" | "at">[]): number {
@@ -38,7 +40,7 @@ function dueDayOf(answers: readonly Pick<PracticeAttempt, "isRight" | "at">[]): 
 export function dueQuestions({ settled, predictions, attempts }: ReviewRecords, now: Date): readonly DueQuestion[] {
   const ofProblems = attempts.filter(({ given }) => given !== undefined);
   const missedPredictions = settled
-    .filter(({ isRight, choices = [], right }) => !isRight && choices.includes(right))
+    .filter(({ isRight, choices = [], right, setting }) => !isRight && setting !== undefined && choices.includes(right))
     .map((prediction) => {
       // An answer that is written in the cell's code has no time, and is due at once.
       const at = predictions.find(({ id }) => id === prediction.id)?.at ?? new Date(0).toISOString();

@@ -10,6 +10,7 @@ import { isObject } from "../notebook/json";
 import type { Notebook } from "../notebook/notebook";
 import { outline, plainText } from "../notebook/outline";
 import type { SearchIndexEntry } from "./contract";
+import { problemRoundsIn } from "./problem-rounds";
 
 /** A search entry without its chapter. */
 export type NotebookSearchEntry = Omit<SearchIndexEntry, "chapter">;
@@ -131,6 +132,12 @@ export function searchEntriesIn(notebook: Notebook): NotebookSearchEntry[] {
       section: slug,
     })),
     ...exercises,
+    ...problemRoundsIn(notebook.cells).map(({ id, title, cell }) => ({
+      kind: "problems" as const,
+      name: title,
+      detail: `Practice problems: ${id.replace(/.*\//, "").replaceAll("-", " ")}`,
+      cell,
+    })),
     ...termEntries(notebook),
     ...functionEntries(notebook),
     ...paragraphEntries(notebook),
@@ -187,7 +194,7 @@ export async function buildSearchIndex(
       : [{ kind: "chapter" as const, name: title, detail: question ?? "", chapter, cell: null }]),
     ...searchEntries.flatMap((entry): SearchIndexEntry[] => {
       const { kind, name } = entry;
-      if (kind === "section" || kind === "text" || kind === "question") return [{ ...entry, chapter }];
+      if (["section", "text", "question", "problems"].includes(kind)) return [{ ...entry, chapter }];
       const key = `${kind === "term" ? chapter : kind} ${name.toLowerCase()}`;
       if (seen.has(key)) return [];
       seen.add(key);

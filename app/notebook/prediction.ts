@@ -51,6 +51,8 @@ export interface PredictionSolution {
   readonly right: string;
   /** The explanation of the correct choice. */
   readonly why: string;
+  /** What the review says before the question; empty if that needs nothing. Without it, the review does not ask. */
+  readonly setting?: string;
   /** Maps a choice's wording in earlier releases to its current wording, or to null if it has no equivalent. */
   readonly formerly: { readonly [oldText: string]: string | null };
 }
@@ -59,13 +61,13 @@ export function predictionSolutionOf(cell: Pick<Cell, "metadata">): PredictionSo
   const courseMetadata = cell.metadata["distlab"];
   const prediction = isObject(courseMetadata) ? courseMetadata["prediction"] : undefined;
   if (!isObject(prediction)) return null;
-  const { right, why, formerly } = prediction;
+  const { right, why, formerly, setting } = prediction;
   if (typeof right !== "string" || typeof why !== "string") return null;
   const rawRenames = Object.entries(isObject(formerly) ? formerly : {});
   const renames = rawRenames.map(
     ([oldText, newText]) => [oldText, typeof newText === "string" ? newText : null] as const,
   );
-  return { right, why, formerly: Object.fromEntries(renames) };
+  return { right, why, formerly: Object.fromEntries(renames), ...(typeof setting === "string" && { setting }) };
 }
 
 /** Follows `formerly` through any number of rewordings. Null if the choice has no equivalent today. */

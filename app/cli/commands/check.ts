@@ -15,6 +15,8 @@ import { formatCount, formatDuration, StatusLine } from "../terminal";
 import { terminalStyles, resolveExerciseIds, seedOffset, stageOption } from "./exercise-ids";
 
 interface Flags {
+  /** Set if no exercise is named: the repairs that were begun are checked too, but do not decide the exit code. */
+  readonly showsOptional?: boolean;
   readonly watch?: true;
   /** Checks the course's solutions instead of the learner's answers. */
   readonly solutions?: true;
@@ -72,12 +74,13 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
         throw new UsageError(
           `${path} is no exercise; to check a file, write for example: distlab check 24 --file ${path}`,
         );
-      const ids = await resolveExerciseIds(context, args, flags.solutions === true);
+      const showsOptional = args.length === 0 && flags.solutions !== true && flags.json !== true;
+      const ids = await resolveExerciseIds(context, args, flags.solutions === true, showsOptional);
       if (flags.file !== undefined) validateFileOption(flags.file, args.length === 0 ? [] : ids, context);
       else if (flags.solutions !== true) {
         for (const remark of await prepareAnswers(courseFoldersOf(context), ids)) context.error.line(remark);
       }
-      const resolvedFlags = resolveReplayCheck(ids, flags, context);
+      const resolvedFlags = { ...resolveReplayCheck(ids, flags, context), showsOptional };
       if (flags.watch === true) return watchAnswers(ids, resolvedFlags, context);
       finish(await checkAll(ids, resolvedFlags, context));
     });
@@ -139,7 +142,7 @@ async function checkAll(ids: readonly string[], flags: Flags, context: Context):
   if (controller.signal.aborted) return exitCodes.interrupted;
   const hasPassed = ({ passed, checks }: grading.ExerciseResult): boolean =>
     flags.replay === undefined ? passed : checks[flags.replay[0] - 1]?.passed === true;
-  return exercises.every(hasPassed) ? 0 : 1;
+  return (flags.showsOptional ? withoutOptional(exercises) : exercises).every(hasPassed) ? 0 : 1;
 }
 
 function formatResult(result: grading.ExerciseResult, flags: Flags, { out }: Context): string {

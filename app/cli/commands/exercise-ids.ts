@@ -11,6 +11,7 @@ import type { Context } from "../context";
 import { UsageError } from "../errors";
 import { nearest } from "../suggest";
 import type { Writer } from "../terminal";
+import { currentExercise, readStanding } from "./position";
 
 /**
  * Resolves arguments (exercise ids, exercise names or chapters) to exercise ids. Without arguments, returns the
@@ -60,6 +61,13 @@ export async function resolveExerciseId(context: Context, arg: string): Promise<
   const ids = await resolveExerciseIds(context, [arg], false);
   if (ids.length === 1) return ids[0]!;
   throw new UsageError(`"${arg}" means ${ids.join(", ")}: which of them?`);
+}
+
+/** The exercise that the learner is working on. Throws if all are passed. */
+export async function currentExerciseId(context: Context): Promise<string> {
+  const id = currentExercise(await readStanding(context), inReadingOrder(grading.exerciseIds(context.root)));
+  if (id === undefined) throw new UsageError("no exercise is left to do, so name one; distlab list shows them");
+  return id;
 }
 
 /** Whether the learner's file differs from the exercise's starter code. */

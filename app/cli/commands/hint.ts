@@ -5,19 +5,20 @@ import { answerOrStubPath } from "../../work/disk/answers";
 import { openLearnersWork } from "../../work/disk/grader";
 import { courseFoldersOf, saveFailureReporter } from "../context";
 import type { Context } from "../context";
-import { resolveExerciseId } from "./exercise-ids";
+import { currentExerciseId, resolveExerciseId } from "./exercise-ids";
 
 export function define(command: Command, context: Context): void {
   command
-    .argument("<id>", "NN-slug/name")
+    .argument("[id]", "NN-slug/name; default: the exercise that you are working on")
     .option("--all", "show all hints")
     .addHelpText("after", "\nEach call shows the next hint. Hints cost no points.")
-    .action((arg: string, flags: { readonly all?: true }) => showHints(arg, flags.all === true, context));
+    .action((arg: string | undefined, flags: { readonly all?: true }) => showHints(arg, flags.all === true, context));
 }
 
-async function showHints(arg: string, all: boolean, context: Context): Promise<void> {
+async function showHints(arg: string | undefined, all: boolean, context: Context): Promise<void> {
   const { out } = context;
-  const id = await resolveExerciseId(context, arg);
+  const id = await (arg === undefined ? currentExerciseId(context) : resolveExerciseId(context, arg));
+  if (arg === undefined) out.line(out.style("bold", id));
   const { hints, hintCount, stage } = await openLearnersWork(
     courseFoldersOf(context),
     saveFailureReporter(context),

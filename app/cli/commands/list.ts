@@ -1,18 +1,15 @@
-/** `distlab list`: the chapters, their exercises, and the learner's progress. */
+/** `distlab list`: the chapters, the main path through each, and the learner's progress. */
 import type { Command } from "commander";
+import { formatCompletion, chapterCompletionOf, withMainTasks } from "../../course/completion";
 import { CourseReader } from "../../course/course-reader";
+import { exerciseMinutes } from "../../course/exercise-minutes";
+import { labOffersAfter } from "../../course/lab-offers";
 import { isOptional, withoutOptional } from "../../course/optional-exercises";
-import type { ChapterInfo } from "../../course/course-reader";
-import { answerStatusOf } from "../../course/questions";
 import { formatChapterDuration } from "../../course/reading-order";
-import { ProgressRecords } from "../../work/progress-records";
-import { readAttempts, type AttemptRecords } from "../../work/attempts";
-import { DiskStore } from "../../work/disk/disk-store";
-import { formatCompletion, chapterCompletionOf } from "../../course/completion";
-import type { ChapterCompletion } from "../../course/completion";
 import { courseFoldersOf } from "../context";
 import type { Context } from "../context";
 import { alignColumns, formatCount } from "../terminal";
+import { isOfferDone, readStanding, type ChapterStanding, type Standing } from "./position";
 
 export function define(command: Command, context: Context): void {
   command
@@ -21,9 +18,9 @@ export function define(command: Command, context: Context): void {
 }
 
 async function listChapters(json: boolean, context: Context): Promise<void> {
-  // "overview" skips what is slow to read: the search entries and the short-answer notebooks.
-  const chapters = await new CourseReader(courseFoldersOf(context), "overview").chapters();
   if (json) {
+    // "overview" skips what is slow to read: the search entries and the short-answer notebooks.
+    const chapters = await new CourseReader(courseFoldersOf(context), "overview").chapters();
     const rows = chapters.map(({ id, title, minutes, exercises }) => ({
       id,
       title,
@@ -33,26 +30,12 @@ async function listChapters(json: boolean, context: Context): Promise<void> {
     context.out.line(JSON.stringify(rows, null, 2));
     return;
   }
-  const store = new DiskStore(courseFoldersOf(context));
-  const records = new ProgressRecords(store);
-  const [progress, predictions, attempts] = await Promise.all([
-    records.progress(),
-    records.predictions(),
-    readAttempts(store),
-  ]);
+  const standing = await readStanding(context);
+  const { chapters, progress } = standing;
   if (chapters.length === 0) context.out.line("There are no chapters in notebooks/ yet.");
-  const rows = chapters.map((chapter) => {
-    const completion = chapterCompletionOf({
-      exercises: chapter.exercises.map(({ id, points }) => ({ id, points, best: attempts[id]?.best ?? 0 })),
-      predictions: answerStatusOf(chapter.questions, predictions),
-      deeper: chapter.deeper,
-    });
-    return chapterRow(chapter, completion, progress.chapters[chapter.id] !== undefined, attempts, context);
-  });
-  for (const [index, line] of alignColumns(rows).entries()) {
-    context.out.line(line);
-    for (const { id, points } of chapters[index]!.exercises)
-      context.out.line(formatExercise(id, points, attempts, context));
+  const rows = chapters.map((chapter) => chapterRow(chapter, progress.chapters[chapter.id] !== undefined, context));
+  for (const [index, row] of alignColumns(rows).entries()) {
+    for (const line of [row, ...stepLines(chapters[index]!, standing, context)]) context.out.line(line);
   }
   for (const { path, fault: readError } of chapters) {
     if (readError !== null) context.error.line(`${context.error.style("yellow", "warning:")} ${path}: ${readError}`);
@@ -62,24 +45,35 @@ async function listChapters(json: boolean, context: Context): Promise<void> {
   }
 }
 
-/** Formats an exercise's line: its id and points. */
-function formatExercise(id: string, points: number | null, attempts: AttemptRecords, { out }: Context): string {
-  const bestScore = attempts[id]?.best ?? 0;
-  const pointsText =
-    points === null ? "" : `  ${bestScore > 0 ? `${bestScore} of ` : ""}${formatCount(points, "point")}`;
-  const mark = points !== null && bestScore >= points ? out.style("green", "✓") : " ";
-  return `       ${mark} ${id}${out.style("dim", isOptional(id) ? `${pointsText}, optional` : pointsText)}`;
+function describeExercise({ id, points, best }: ChapterStanding["exercises"][number]): string {
+  if (points === null) return "";
+  const score = `${best > 0 ? `${best} of ` : ""}${formatCount(points, isOptional(id) ? "extra point" : "point")}`;
+  return exerciseMinutes.has(id) ? `${score}, ${exerciseMinutes.get(id)} min` : score;
 }
 
-function chapterRow(
-  { id: name, own: isUserNotebook, title, minutes, exercises: allExercises }: ChapterInfo,
-  completion: ChapterCompletion,
-  isStarted: boolean,
-  attempts: AttemptRecords,
-  { out }: Context,
-): string[] {
-  const exercises = withoutOptional(allExercises);
-  const bestScore = exercises.reduce((sum, { id }) => sum + (attempts[id]?.best ?? 0), 0);
+/** The steps after reading a chapter: its main exercises and problems, and then what is optional. */
+function stepLines(chapter: ChapterStanding, standing: Standing, { out }: Context): readonly string[] {
+  const line = (label: string, text: string, isDone = false): string =>
+    `       ${isDone ? out.style("green", "✓") : " "} ${out.style("dim", label.padEnd(8))}  ${text}`.trimEnd();
+  const exerciseLine = (label: string, exercise: ChapterStanding["exercises"][number]): string => {
+    const { id, best, points } = exercise;
+    return line(label, `${id}  ${out.style("dim", describeExercise(exercise))}`, points !== null && best >= points);
+  };
+  const main = withMainTasks(chapter).exercises;
+  return [
+    ...main.map((exercise) => exerciseLine("main", exercise)),
+    ...(chapter.problems ?? []).map(({ title }) => line("problems", title)),
+    ...labOffersAfter(chapter.id, standing.chapters).map((offer) =>
+      line("lab", `${offer.title} (chapter ${offer.lab.split("-")[0]})`, isOfferDone(standing, offer)),
+    ),
+    ...chapter.exercises.flatMap((exercise) => (main.includes(exercise) ? [] : exerciseLine("deeper", exercise))),
+  ];
+}
+
+function chapterRow(chapter: ChapterStanding, isStarted: boolean, { out }: Context): string[] {
+  const { id: name, own: isUserNotebook, title, minutes } = chapter;
+  const [completion, exercises] = [chapterCompletionOf(chapter), withoutOptional(chapter.exercises)];
+  const bestScore = exercises.reduce((sum, { best }) => sum + best, 0);
   const number = isUserNotebook ? "" : (/^\d+/.exec(name)?.[0] ?? "");
   const points = exercises.reduce((sum, { points: exercisePoints }) => sum + (exercisePoints ?? 0), 0);
   const exercisesText =

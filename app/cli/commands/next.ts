@@ -1,48 +1,80 @@
-/** `distlab next`: shows the first exercise without full points, those of the main path first, and how to start it. */
+/** `distlab next`: the next steps of the main path, which leads through a chapter's text, exercises and problems. */
 import type { Command } from "commander";
 import { grading } from "distlab";
+import { exerciseMinutes } from "../../course/exercise-minutes";
+import { labOffersAfter } from "../../course/lab-offers";
+import { formatChapterDuration, inReadingOrder } from "../../course/reading-order";
 import { prepareAnswers } from "../../work/disk/answers";
-import { CourseReader } from "../../course/course-reader";
-import { isOptional } from "../../course/optional-exercises";
-import { inReadingOrder } from "../../course/reading-order";
-import { readAttempts } from "../../work/attempts";
 import { DiskStore } from "../../work/disk/disk-store";
+import { ProgressRecords } from "../../work/progress-records";
 import { courseFoldersOf, displayPath, saveFailureReporter } from "../context";
 import type { Context } from "../context";
+import { UsageError } from "../errors";
+import { matchesChapter } from "./exercise-ids";
+import { chapterOfExercise, isOfferDone, latestChapter, nextExercise, openExercisesOf, readStanding } from "./position";
+import type { ChapterStanding, Standing } from "./position";
 
 export function define(command: Command, context: Context): void {
-  command.action(() => showNextExercise(context));
+  command
+    .argument("[chapter]", "go on from this chapter, such as 13; default: from your latest work")
+    .action((arg: string | undefined) => showNextSteps(arg, context));
 }
 
-async function showNextExercise(context: Context): Promise<void> {
+const nameOf = ({ id, title }: ChapterStanding): string => `chapter ${id.split("-")[0]}, “${title}”`;
+
+function findChapter({ chapters }: Standing, arg: string): ChapterStanding {
+  const chapter = chapters.find(({ id }) => matchesChapter(arg, id));
+  if (chapter === undefined) throw new UsageError(`there is no chapter "${arg}"; distlab list shows them`);
+  return chapter;
+}
+
+async function showNextSteps(arg: string | undefined, context: Context): Promise<void> {
   const { root, out } = context;
-  const folders = courseFoldersOf(context);
-  const [records, chapters] = await Promise.all([
-    readAttempts(new DiskStore(folders)),
-    new CourseReader(folders, "overview").chapters(),
-  ]);
-  // Take each exercise's maximum points from the course: the maximum saved with an attempt may be outdated.
-  const maxPointsById = new Map(
-    chapters.flatMap(({ exercises }) => exercises.map((candidate) => [candidate.id, candidate.points])),
-  );
-  const deeperIds = new Set(chapters.flatMap(({ deeper }) => deeper?.exercises ?? []));
-  const ids = inReadingOrder(grading.exerciseIds(root).filter((id) => !isOptional(id))).toSorted(
-    (left, right) => Number(deeperIds.has(left)) - Number(deeperIds.has(right)),
-  );
-  const id = ids.find(
-    (candidate) =>
-      (records[candidate]?.best ?? 0) < (maxPointsById.get(candidate) ?? (records[candidate]?.maxScore || 1)),
-  );
+  const standing = await readStanding(context);
+  const ids = inReadingOrder(grading.exerciseIds(root));
+  const from = arg === undefined ? latestChapter(standing) : findChapter(standing, arg);
+  if (from !== undefined && openExercisesOf(from).length === 0) showChapterEnd(from, standing, context);
+  const id = nextExercise(standing, ids, from);
   if (id === undefined) {
     out.line(ids.length === 0 ? "There are no exercises." : "Every exercise has all its points. Well done!");
     return;
   }
+  const chapter = chapterOfExercise(standing, id);
+  // As a visit, the choice also holds for `next`, `hint` and the first page.
+  if (arg !== undefined && chapter !== undefined) {
+    const records = new ProgressRecords(new DiskStore(courseFoldersOf(context)), saveFailureReporter(context));
+    await records.changeProgress(chapter.id, {});
+  }
+  await showExercise(id, standing, context);
+}
+
+/** The problems that the learner has not begun, and the lab stages that the chapter has prepared. */
+function showChapterEnd(chapter: ChapterStanding, standing: Standing, { out }: Context): void {
+  const rounds = (chapter.problems ?? []).filter(({ id }) => !standing.practice.some((attempt) => attempt.id === id));
+  const offers = labOffersAfter(chapter.id, standing.chapters).filter((offer) => !isOfferDone(standing, offer));
+  if (rounds.length + offers.length === 0) return;
+  out.line(`${out.style("green", "✓")} You have passed the main exercises of ${nameOf(chapter)}.`);
+  for (const { title } of rounds) out.line(`  solve   ${title} (distlab start, then Problems)`);
+  for (const { title, lab } of offers) out.line(`  build   ${title} (optional, in chapter ${lab.split("-")[0]})`);
+  out.line("");
+}
+
+async function showExercise(id: string, standing: Standing, context: Context): Promise<void> {
+  const { root, out } = context;
   const exercise = grading.loadExercise(root, id);
-  const record = records[id];
-  out.line(
-    `${out.style("bold", exercise.title)}  ${record ? `${record.best} of ` : ""}${grading.pointsOf(exercise)} points`,
-  );
-  for (const remark of await prepareAnswers(folders, [id], saveFailureReporter(context))) out.line(remark);
+  const [record, chapter] = [standing.attempts[id], chapterOfExercise(standing, id)];
+  const facts = [
+    `${record ? `${record.best} of ` : ""}${grading.pointsOf(exercise)} points`,
+    ...(exerciseMinutes.has(id) ? [`about ${exerciseMinutes.get(id)} min`] : []),
+    ...(chapter?.deeper?.exercises.includes(id) ? ["going deeper"] : []),
+  ];
+  out.line(`${out.style("bold", exercise.title)}  ${facts.join(", ")}`);
+  const remarks = await prepareAnswers(courseFoldersOf(context), [id], saveFailureReporter(context));
+  for (const remark of remarks) out.line(remark);
+  if (chapter !== undefined) {
+    const duration = chapter.minutes === null ? "" : `, ${formatChapterDuration(chapter.id, chapter.minutes)}`;
+    out.line(`  read    ${nameOf(chapter)}${duration} (distlab start)`);
+  }
   out.line(`  edit    ${displayPath(context, `exercises/${id}.ts`)}`);
   out.line(`  check   distlab check ${id} --watch`);
   out.line(`  hint    distlab hint ${id}`);

@@ -36,11 +36,14 @@ const expansions = new Map([
   ["backpressure", ["back", "pressure"]],
   ["bft", ["byzantine", "fault"]],
   ["dlq", ["dead", "letter"]],
+  ["practize", ["practice"]],
+  ["quiz", ["practice"]],
   ["p99", ["99th", "percentile"]],
 ]);
 
-/** Rewrites "double charge" or "double booking" as the chapters say it. "Double spend" is a term of its own. */
-const inCourseWords = (query: string): string => query.replaceAll(/\bdouble[ -](?!spen)(\w+)/gi, "$1 twice");
+/** Rewrites "double charge" or "thundering herd" as the chapters say it. "Double spend" is a term of its own. */
+const inCourseWords = (query: string): string =>
+  query.replaceAll(/\bdouble[ -](?!spen)(\w+)/gi, "$1 twice").replaceAll(/\bthundering(?:[ -]herds?)?/gi, "stampede");
 
 const stemCache = new Map<string, string>();
 
@@ -131,6 +134,7 @@ const weights: Record<SearchIndexEntry["kind"], number> = {
   section: 1.2,
   text: 1,
   exercise: 0.7,
+  problems: 0.7,
   function: 0.5,
   protocol: 0.5,
 };
@@ -180,6 +184,9 @@ export function search(entries: readonly SearchIndexEntry[], query: string, maxR
     const sorted = terms.toSorted((first, second) => first.name.localeCompare(second.name, "en"));
     return { entries: sorted, words: [], corrections: [], missing: [] };
   }
+  const problems = entries.filter(({ kind }) => kind === "problems");
+  if (problems.length > 0 && queryWords.every((word) => /^(?:practice|problems?)$/.test(word)))
+    return { entries: problems, words: [], corrections: [], missing: [] };
   const resolvedWords = queryWords.map((word) => resolveWord(word, index));
   const words = resolvedWords.filter((word) => word !== undefined);
   return {

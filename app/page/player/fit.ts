@@ -59,6 +59,44 @@ export function fitModelToWidth(model: PlayerModel, availableWidth: number): Pla
   };
 }
 
+/** The same drawing with its steps closer together, by a factor of at most 1. */
+export function squeezeModel(model: PlayerModel, factor: number): PlayerModel {
+  if (factor >= 1) return model;
+  const { layout } = model;
+  const mapY = (y: number): number => Math.min(y, layout.top + (y - layout.top) * factor);
+  const points = <Item extends { readonly y: number }>(items: readonly Item[]): readonly Item[] =>
+    items.map((item) => ({ ...item, y: mapY(item.y) }));
+  const spans = <Item extends { readonly y1: number; readonly y2: number }>(items: readonly Item[]): readonly Item[] =>
+    items.map((item) => ({ ...item, y1: mapY(item.y1), y2: mapY(item.y2) }));
+  const squeezed: Layout = {
+    ...layout,
+    bottom: mapY(layout.bottom),
+    ticks: points(layout.ticks),
+    marks: points(layout.marks),
+    labels: points(layout.labels),
+    cuts: spans(layout.cuts),
+    lines: spans(layout.lines),
+    walls: spans(layout.walls),
+    bars: spans(layout.bars),
+    arrows: spans(layout.arrows),
+  };
+  return { ...model, steps: points(model.steps), layout: { ...squeezed, labels: separateLabels(squeezed) } };
+}
+
+/**
+ * How a whole run fits a height: its steps move closer together first, and then everything gets smaller. Both have a
+ * limit, beyond which the diagram scrolls.
+ */
+export function scalesForHeight(
+  { top, bottom }: Layout,
+  height: number,
+  maxZoom: number,
+): { readonly squeeze: number; readonly zoom: number } {
+  const [minSqueeze, minZoom, margins] = [0.55, 0.75, top + 20];
+  const squeeze = Math.min(1, Math.max(minSqueeze, (height / maxZoom - margins) / Math.max(1, bottom - top)));
+  return { squeeze, zoom: Math.min(maxZoom, Math.max(minZoom, height / (margins + (bottom - top) * squeeze))) };
+}
+
 /** Candidate offsets for a label, in multiples of its height and width. */
 const labelOffsets = [0, -0.55, 0.55, -1.1, 1.1, -1.6].flatMap((down) =>
   [0, -0.35, 0.35].map((across) => ({ down, across })),

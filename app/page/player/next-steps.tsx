@@ -1,8 +1,12 @@
 /** Lets the reader schedule a step-based run: lists the possible next moves and the status of each property. */
-import type { JSX } from "preact";
-import { useState } from "preact/hooks";
+import { createContext, type JSX } from "preact";
+import { useContext, useRef, useState } from "preact/hooks";
 import type { NextStep, Outlook } from "../../../lib/what-if/messages";
 import type { WhatIf } from "../state/running/what-if";
+import { useMoveNumbers } from "./use-move-numbers";
+
+/** What is shown once a property is broken, in an exercise that asks for just that. */
+export const BrokenOnRequest = createContext<JSX.Element | null>(null);
 
 const statusSymbols = { holds: "✓", broken: "✗", "not yet": "…", "not known here": "?" } as const;
 
@@ -21,23 +25,47 @@ interface Properties {
   readonly whatIf: WhatIf;
 }
 
+function Standings({ standings }: Pick<NextStep, "standings">): JSX.Element {
+  return (
+    <ul class="standings" aria-label="Properties">
+      {standings.map(({ property, state }) => (
+        <li key={property} class={state === "broken" ? "bad" : ""}>
+          <span aria-hidden="true">{statusSymbols[state]}</span> {property}: {state}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
 export function NextSteps({ next, outlook, whatIf }: Properties): JSX.Element {
   const [showsAll, setShowsAll] = useState(false);
-  const ordinaryMoves = next.moves.filter(({ isFault, impossible }) => !isFault && impossible === undefined);
-  const otherMoves = next.moves.filter((move) => !ordinaryMoves.includes(move));
-  const visibleMoves = showsAll ? [...ordinaryMoves, ...otherMoves] : ordinaryMoves;
+  const list = useRef<HTMLUListElement>(null);
+  useMoveNumbers(list, next);
+  const ending = useContext(BrokenOnRequest);
+  if (ending !== null && next.moves.length === 0) return <div class="next-steps">{ending}</div>;
+  const possibleMoves = next.moves.filter(({ impossible }) => impossible === undefined);
+  const ordinaryMoves = possibleMoves.filter(({ isFault, move }) => !isFault || move.kind === "crash");
+  // A move keeps its number when more are shown, and the impossible ones come last.
+  const visibleMoves = showsAll ? [...new Set([...ordinaryMoves, ...possibleMoves, ...next.moves])] : ordinaryMoves;
+  const showAll = (): void => {
+    setShowsAll(true);
+    // The button goes away, and the digits need the focus in the player.
+    list.current?.closest<HTMLElement>(".what-if")?.focus({ preventScroll: true });
+  };
   return (
     <>
-      <ul class="next-steps">
-        {visibleMoves.map(({ move, label, text, impossible }) => (
+      <ul class="next-steps" ref={list}>
+        {visibleMoves.map(({ move, label, text, impossible }, index) => (
           <li key={JSON.stringify(move)}>
             <button
               type="button"
               class="small"
               disabled={impossible !== undefined}
               title={text}
+              aria-keyshortcuts={impossible === undefined && index < 9 ? String(index + 1) : undefined}
               onClick={() => void whatIf.change({ kind: "play", move })}
             >
+              {impossible === undefined ? <kbd aria-hidden="true">{index + 1}</kbd> : null}
               {label}
             </button>
             {impossible === undefined ? null : <span class="soft"> {impossible}</span>}
@@ -47,7 +75,7 @@ export function NextSteps({ next, outlook, whatIf }: Properties): JSX.Element {
       {next.moves.length === 0 ? <p>Nothing can happen any more.</p> : null}
       <div class="what-if-line">
         {showsAll || next.moves.length === visibleMoves.length ? null : (
-          <button type="button" class="small" onClick={() => setShowsAll(true)}>
+          <button type="button" class="small" onClick={showAll}>
             Show faults and impossible steps
           </button>
         )}
@@ -63,15 +91,7 @@ export function NextSteps({ next, outlook, whatIf }: Properties): JSX.Element {
         ) : null}
         {outlook === undefined ? null : <strong role="status">{describeOutlook(outlook)}</strong>}
       </div>
-      {next.standings.length === 0 ? null : (
-        <ul class="standings" aria-label="Properties">
-          {next.standings.map(({ property, state }) => (
-            <li key={property} class={state === "broken" ? "bad" : ""}>
-              <span aria-hidden="true">{statusSymbols[state]}</span> {property}: {state}
-            </li>
-          ))}
-        </ul>
-      )}
+      {next.standings.length === 0 ? null : <Standings standings={next.standings} />}
     </>
   );
 }

@@ -7,7 +7,7 @@ import type { PlayerModel } from "../../../lib/draw/player/model";
 import { stepAtHeight } from "../../../lib/draw/player/playback";
 import { html } from "../../../lib/draw/player/view/dom";
 import type { RunSide } from "../state/running/what-if";
-import { applyFilters, fitModelToWidth } from "./fit";
+import { applyFilters, fitModelToWidth, scalesForHeight, squeezeModel } from "./fit";
 import { foldRepetitions, type Band, type FoldedRun } from "./folding";
 import type { MachinesView } from "./machines";
 import { PageDiagram } from "./page-diagram";
@@ -63,11 +63,18 @@ export class Panes {
     machines: MachinesView | undefined,
   ): PageDiagram {
     for (const old of [this.diagram, this.otherDiagram]) old?.clear();
-    const { zoom } = this;
     const [unfolded, other] = [models[side]!, models[oppositeSide(side)]];
-    const foldedRun: FoldedRun = machines
-      ? { model: unfolded, bands: [] }
-      : foldRepetitions(unfolded, { expandedTimes: this.expandedTimes, pinnedTime: this.pinnedTime, other });
+    // A run that is played by hand is shown whole, if there is no other to compare it with.
+    const isFitted = !machines && !other && getComputedStyle(this.element).getPropertyValue("--player-fits") !== "";
+    const { zoom, squeeze } = scalesForHeight(
+      unfolded.layout,
+      isFitted ? this.element.clientHeight : Infinity,
+      this.zoom,
+    );
+    const foldedRun: FoldedRun =
+      machines || isFitted
+        ? { model: unfolded, bands: [] }
+        : foldRepetitions(unfolded, { expandedTimes: this.expandedTimes, pinnedTime: this.pinnedTime, other });
     const width = this.element.clientWidth;
     const isSideBySide =
       foldedRun.other && width / zoom >= 2 * Math.max(300, 70 + foldedRun.model.layout.lanes.length * 56);
@@ -79,10 +86,10 @@ export class Panes {
       differences: compared.differences.flatMap((at) => yOfTime(foldedModels, at) ?? []),
     };
     const diagramOf = (model: PlayerModel): PageDiagram =>
-      new PageDiagram(fitModelToWidth(applyFilters(model, filters), diagramWidth), comparison);
+      new PageDiagram(squeezeModel(fitModelToWidth(applyFilters(model, filters), diagramWidth), squeeze), comparison);
     this.diagram = diagramOf(foldedRun.model);
     this.otherDiagram = isSideBySide ? diagramOf(foldedRun.other) : undefined;
-    [this.bands, this.drawnSizeKey] = [foldedRun.bands, `${width} ${zoom}`];
+    [this.bands, this.drawnSizeKey] = [foldedRun.bands, `${width} ${this.zoom}`];
     const panes = [
       this.createPane(this.diagram, side),
       ...(this.otherDiagram ? [this.createPane(this.otherDiagram, oppositeSide(side))] : []),

@@ -1,16 +1,19 @@
 /**
  * A player for exercises whose answer is a list of moves, such as deliveries and crashes. The reader chooses each step,
- * and can then use those moves as the answer.
+ * and moves that break the protocol are checked at once.
  */
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
+import { useEffect } from "preact/hooks";
 import type { ChangedRun, WhatIfAnswer } from "../../../lib/what-if/messages";
 import type { OpenChapter } from "../state/chapter/chapter";
 import type { OpenExercise } from "../state/exercises/exercise";
+import type { ExerciseGrading } from "../state/exercises/grading";
 import { WhatIf } from "../state/running/what-if";
 import { reasonOf } from "../model/errors";
 import { EagerRenderContext } from "../output/use-near-viewport";
 import { parseAnswerMoves, withMoves, type Move } from "./answer-moves";
+import { BrokenOnRequest } from "./next-steps";
 import { PlayerOutput } from "./output";
 
 const moveKeyOf = (move: unknown): string => JSON.stringify(move, Object.keys(move ?? {}).toSorted());
@@ -65,11 +68,24 @@ export class ExercisePlaySession {
     this.exercise.edit(this.#lastWrittenText);
   }
 
+  #playedMoves(): readonly (string | false)[] {
+    return (
+      this.whatIf.changedRun.peek()?.changes.map((change) => change.kind === "play" && moveKeyOf(change.move)) ?? []
+    );
+  }
+
+  /** Whether the answer consists of the moves that were played. */
+  get isAnswerPlayed(): boolean {
+    const text = this.exercise.text.value;
+    if (parseAnswerMoves(text)?.map(moveKeyOf).join() === this.#playedMoves().join()) return true;
+    const code = this.whatIf.changedRun.peek()?.code;
+    return code !== undefined && text === withMoves(text, code);
+  }
+
   /** Called before a check: writes the played moves into the answer, unless the reader has typed different ones. */
   syncAnswer(): void {
     const text = this.exercise.text.peek();
-    const playedMoves =
-      this.whatIf.changedRun.peek()?.changes.map((change) => change.kind === "play" && moveKeyOf(change.move)) ?? [];
+    const playedMoves = this.#playedMoves();
     const answerMoves = parseAnswerMoves(text)?.map(moveKeyOf);
     const extendsAnswer =
       answerMoves !== undefined &&
@@ -79,9 +95,45 @@ export class ExercisePlaySession {
   }
 }
 
-export function PlayExercise({ session }: { session: ExercisePlaySession }): JSX.Element {
+interface Properties {
+  readonly session: ExercisePlaySession;
+  readonly grading: ExerciseGrading;
+  /** Checks the answer without scrolling to the result. */
+  readonly onCheck: () => void;
+}
+
+/** The end of a run that has broken a property. Only the checks know whether its moves kept the task's rules. */
+function Ending({ session, grading, property }: Omit<Properties, "onCheck"> & { property: string }): JSX.Element {
+  const { exercise, isAnswerPlayed } = session;
+  const last = grading.state.value?.last;
+  const isChecked = exercise.state.value.kind === "saved" && last?.version === exercise.file.value?.version;
+  const result = isAnswerPlayed && isChecked ? last?.result : undefined;
+  const failed = result?.checks.find(({ passed }) => !passed);
+  return (
+    <div class={result?.passed ? "win" : "win is-open"}>
+      {result?.passed ? <strong>You did it</strong> : null}
+      <p>Your run breaks “{property}”.</p>
+      {result && <b>{`${result.score} of ${result.maxScore} points`}</b>}
+      {failed && (
+        <p>
+          ✗ {failed.name}: {failed.message}
+        </p>
+      )}
+      {grading.phase.value.kind === "checking" && !result ? <p>Checking …</p> : null}
+      {isAnswerPlayed ? null : <p>Your answer has other moves. To get points for these, use them as your answer.</p>}
+    </div>
+  );
+}
+
+export function PlayExercise({ session, grading, onCheck }: Properties): JSX.Element {
   const { whatIf } = session;
   const [initialRun, changedRun, error] = [session.initialRun.value, whatIf.changedRun.value, session.error.value];
+  const broken = changedRun?.next?.standings.find(({ state }) => state === "broken")?.property;
+  useEffect(() => {
+    if (broken === undefined) return;
+    session.syncAnswer();
+    if (session.isAnswerPlayed) onCheck();
+  }, [changedRun]);
   if (initialRun === null || changedRun === null) {
     return (
       <div class="play-exercise">
@@ -96,8 +148,11 @@ export function PlayExercise({ session }: { session: ExercisePlaySession }): JSX
     <button
       type="button"
       class="small"
-      disabled={changedRun.changes.length === 0}
-      onClick={() => session.writeMovesToAnswer()}
+      disabled={changedRun.changes.length === 0 || session.isAnswerPlayed}
+      onClick={() => {
+        session.writeMovesToAnswer();
+        if (broken !== undefined) onCheck();
+      }}
     >
       Use these moves as my answer
     </button>
@@ -105,11 +160,15 @@ export function PlayExercise({ session }: { session: ExercisePlaySession }): JSX
   return (
     <div class="play-exercise">
       <EagerRenderContext.Provider value>
-        <PlayerOutput
-          value={initialRun.model}
-          run={{ player: initialRun.original, whatIf }}
-          actions={writeMovesButton}
-        />
+        <BrokenOnRequest.Provider
+          value={broken === undefined ? null : <Ending session={session} grading={grading} property={broken} />}
+        >
+          <PlayerOutput
+            value={initialRun.model}
+            run={{ player: initialRun.original, whatIf }}
+            actions={writeMovesButton}
+          />
+        </BrokenOnRequest.Provider>
       </EagerRenderContext.Provider>
     </div>
   );

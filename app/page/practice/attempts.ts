@@ -22,11 +22,11 @@ export async function recordAttempt(answer: Omit<PracticeAttempt, "at">): Promis
   await course.addPracticeAttempt(attempt);
 }
 
-export async function loadDueQuestions(): Promise<readonly DueQuestion[]> {
+export async function loadDueQuestions(at = new Date()): Promise<readonly DueQuestion[]> {
   const [settled, predictions, stored] = await Promise.all([
     course.settledPredictions(),
     course.predictions(),
     course.practiceAttempts(),
   ]);
-  return dueQuestions({ settled, predictions, attempts: stored }, new Date());
+  return dueQuestions({ settled, predictions, attempts: stored }, at);
 }

@@ -1,10 +1,10 @@
-/** The page of "Five minutes on return" (`#review`), and that of a problem from a link (`#problem-…`). */
+/** The pages of "Five minutes on return" (`#review`), of all problems (`#problems`), and of one (`#problem-…`). */
 import type { JSX } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { problemIn } from "../../../lib/problems/link";
 import { problemLike, readProblem, type Problem } from "../../../lib/problems/problem";
 import type { SettledPrediction } from "../../course/contract";
-import type { DueQuestion } from "../../course/review";
+import { dayOf, type DueQuestion } from "../../course/review";
 import { announce } from "../announcer";
 import { titleFromId } from "../client/course";
 import { reasonOf } from "../model/errors";
@@ -17,6 +17,8 @@ import { PlainPage } from "../views/pages/plain-page";
 import { loadDueQuestions, recordAttempt } from "./attempts";
 import { ProblemCard } from "./card";
 import { Frame, type Progress } from "./frame";
+import { ProblemList } from "./problem-list";
+import { useReviewDay } from "./use-review-day";
 
 type ReviewQuestion = { readonly prediction: SettledPrediction } | { readonly problem: Problem };
 
@@ -34,7 +36,7 @@ function questionsFor(due: DueQuestion): readonly ReviewQuestion[] {
   if ("prediction" in due) return [due];
   const { id, given, answer } = due.missed;
   try {
-    return [{ problem: problemLike(readProblem({ kind: id, given }), answer, new Date().toDateString()) }];
+    return [{ problem: problemLike(readProblem({ kind: id, given }), answer, String(dayOf(new Date()))) }];
   } catch (error) {
     if (error instanceof RangeError) return [];
     throw error;
@@ -48,7 +50,7 @@ function PredictionCard({
   onAnswer,
   ...step
 }: Step & { prediction: SettledPrediction }): JSX.Element {
-  const { id, chapter, cell, question, choices = [], right, why } = prediction;
+  const { id, chapter, cell, setting = "", question, choices = [], right, why } = prediction;
   const [answer, setAnswer] = useState<string | null>(null);
   const [status, setStatus] = useState("");
   const submit = (choice: string): void => {
@@ -60,15 +62,17 @@ function PredictionCard({
       setStatus(`Your answer could not be kept: ${reasonOf(error)}`),
     );
   };
+  const link = <a href={addressOf(chapter, { cell })}>{chapterTitle(chapter)}</a>;
   const isRight = answer === null ? undefined : answer === right;
   return (
     <Frame
       name="Prediction"
       label={isRight === undefined ? "Predict again" : isRight ? "Right" : "Not quite"}
-      remark={<a href={addressOf(chapter, { cell })}>{chapterTitle(chapter)}</a>}
+      // The chapter shows the answer, so the link comes afterwards.
+      remark={answer === null ? chapterTitle(chapter) : link}
       title={
         <small>
-          <InlineMarkdown text={question} />
+          <InlineMarkdown text={`${setting} ${question}`.trim()} />
         </small>
       }
       {...{ isRight, progress: step.progress, takesFocus: step.takesFocus || answer !== null }}
@@ -165,10 +169,17 @@ function LinkedProblem({ fragment }: { fragment: string }): JSX.Element {
 /** `onMenu` opens the side bar on a narrow screen. */
 export function PracticePage({ onMenu }: { onMenu: () => void }): JSX.Element {
   const fragment = useMemo(() => currentHash().slice(1), [route.value]);
+  const day = useReviewDay();
+  if (fragment === "problems")
+    return (
+      <PlainPage key={fragment} name="practice" title="Problems" onMenu={onMenu}>
+        <ProblemList />
+      </PlainPage>
+    );
   const title = fragment === "review" ? "Five minutes on return" : "A problem from a link";
   return (
     <PlainPage key={fragment} name="practice" title={title} onMenu={onMenu}>
-      {fragment === "review" ? <Review /> : <LinkedProblem fragment={fragment} />}
+      {fragment === "review" ? <Review key={day} /> : <LinkedProblem fragment={fragment} />}
     </PlainPage>
   );
 }

@@ -5,16 +5,18 @@ import { currentCourse } from "../state/course/course";
 import { reviewAddress } from "../state/navigation/address";
 import { Icon } from "../views/common/icons";
 import { loadDueQuestions } from "./attempts";
+import { useReviewDay } from "./use-review-day";
 
 export function ReviewLink(): JSX.Element | null {
   const [count, setCount] = useState(0);
+  const day = useReviewDay();
   // The course is loaded again after an import.
   useEffect(() => {
     loadDueQuestions().then(
       ({ length }) => setCount(length),
       () => setCount(0),
     );
-  }, [currentCourse.value]);
+  }, [currentCourse.value, day]);
   if (count === 0) return null;
   return (
     <a class="continue is-second" href={reviewAddress}>

@@ -77,10 +77,12 @@ test("an edit and its results stay marked after a run and a reload, and Restore 
   await poll(notes).toEqual(["Edited · Restore", "Uses your change to timeout · Restore"]);
   expect(await outputOf(page, "result").innerText()).toContain("31");
   await cellOf(page, "result").getByRole("button", { name: "Restore" }).click();
-  await poll(notes).toEqual([]);
+  await poll(notes).toEqual(["Restored · Undo"]);
   expect(await outputOf(page, "result").innerText()).toContain("101");
   expect(await textOf(page, "settings")).toBe(cells[3]!.source);
   expect([await page.locator(".outdated").count(), faults]).toEqual([0, []]);
+  await cellOf(page, "result").getByRole("button", { name: "Undo" }).click();
+  await poll(notes).toEqual(["Edited · Restore", "Uses your change to timeout · Restore"]);
 });
 
 test("Tab gets through the chapter and back, letters do nothing to it, and Tab indents once one types", async () => {

@@ -215,20 +215,19 @@ function wordsOf({ wrong }: { readonly wrong: SimulateOptions }, moves: readonly
   });
 }
 
-test("chapter 15: figure eight is solved by playing it and pressing Check", async () => {
+test("chapter 15: figure eight is solved by playing it", async () => {
   const { page, faults } = await open(context, server, "15-raft-log");
   const place = page.locator('[data-exercise="15-raft-log/figure-eight"]');
   await scrollTo(cellOf(page, "check-figure-eight"));
   await place.getByRole("button", { name: "Play it step by step" }).click();
   const { schedule: played } = figureEight.checks.find(({ schedule: one }) => one !== undefined)!;
   await choose(place, wordsOf(played!, schedule));
-  await place.getByText("Nothing can happen any more.").waitFor();
-  await place.getByRole("button", { name: "Check", exact: true }).click();
+  await place.locator(".win").getByText("You did it").waitFor({ timeout: 60_000 });
   await place.locator(".verdict.is-right").waitFor({ timeout: 60_000 });
   // The moves are the answer now, and playing begins where the answer ends.
   await openMore(place);
   await place.locator(".player-output").getByRole("button", { name: "Reset" }).click();
   await place.getByRole("button", { name: "Play it step by step" }).click();
-  await place.getByText(`What happens after step ${schedule.length}?`).waitFor();
+  await place.getByText(`Your run, ${schedule.length} choices`).waitFor();
   expect(faults).toEqual([]);
 }, 240_000);

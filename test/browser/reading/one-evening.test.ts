@@ -65,6 +65,7 @@ test("on a phone, from the first screen to the last step", async () => {
     await end.click();
   }
   await page.getByText(`You have finished all ${stops.length} steps.`).waitFor();
+  await page.getByText("No question comes back tomorrow.").waitFor();
   expect(await isInWindow(page.getByRole("link", { name: next[0]!.title }))).toBe(true);
   expect([context.pages().length, faults]).toEqual([1, []]);
 });

@@ -34,7 +34,11 @@ beforeAll(async () => {
     {
       id: "ask",
       source: "1;",
-      metadata: { distlab: { prediction: { right: "no", why: "Two of five are no majority." } } },
+      metadata: {
+        distlab: {
+          prediction: { setting: "There are five servers.", right: "no", why: "Two of five are no majority." },
+        },
+      },
       outputs: [shown({ "application/vnd.distlab.predict+json": question })],
     },
   ];
@@ -112,6 +116,16 @@ test("a presented problem counts hands, and is not saved as the teacher's answer
   await card.getByText("Problem 1 of 4").waitFor();
 });
 
+test("the first page and the search lead to the problems", async () => {
+  const { page, card } = await visit("");
+  await page.getByRole("link", { name: /^Problems/ }).click();
+  await page.locator(".problem-list a").click();
+  await card.waitFor();
+  await page.getByRole("button", { name: "Search" }).click();
+  await page.getByRole("combobox").fill("practise");
+  await poll(() => page.getByRole("option").first().getAttribute("data-kind")).toBe("problems");
+});
+
 /** Opens the review on a day, and tells how many questions it has. */
 async function dueOn(page: Page, day: number): Promise<string | null> {
   await page.clock.setSystemTime(new Date(2031, 0, day, 9));
@@ -128,6 +142,10 @@ test("a miss comes back the next day, also after an export and an import, and th
   await cellOf(page, "ask").getByRole("button", { name: /%/ }).last().click();
   await cellOf(page, "ask").getByText("Two of five are no majority.").waitFor();
   expect(await dueOn(page, 1)).toMatch(/^0 of 0 /);
+  // The page has stayed open overnight.
+  await page.clock.setSystemTime(new Date(2031, 0, 2, 9));
+  await page.evaluate("dispatchEvent(new Event('focus'))");
+  await page.getByRole("img", { name: /^0 of 2 / }).waitFor();
   expect(await dueOn(page, 2)).toMatch(/^0 of 2 /);
   await page.goto(`${site.origin}/index.html#/`);
   const [file] = await Promise.all([
@@ -141,6 +159,7 @@ test("a miss comes back the next day, also after an export and an import, and th
   await other.getByRole("link", { name: /Five minutes on return.*2 questions/ }).click();
   await problem.getByRole("button", { name: "Show me how" }).click();
   await problem.getByRole("button", { name: "Next question" }).click();
+  await other.getByText("There are five servers. Are two servers enough?").waitFor();
   await other.getByRole("button", { name: "no", exact: true }).click();
   await other.getByRole("button", { name: "Finish" }).click();
   await other.getByText("You got 1 of 2 right.").waitFor();

@@ -122,7 +122,7 @@ describe("an exercise in the page", () => {
       await check(page).click();
       await verdictIs(page, /^11 of 11 points/);
       await exerciseOf(page).getByText("How the course's solution works").waitFor();
-      await poll(() => page.locator(".sidebar .earned").first().textContent()).toMatch(/^11\/\d+/);
+      await poll(() => page.locator(".sidebar .earned").first().textContent()).toMatch(/^11 pt/);
       await poll(() => page.locator('[role="alert"]').textContent()).toBe("Passed: 11 of 11 points.");
       // The chapter's own cell says the same, and it is saved with the chapter.
       await cellOf(page, "check-idempotent-receiver").getByText("Checks the answer below · 11 of 11 points").waitFor();
@@ -139,8 +139,11 @@ describe("an exercise in the page", () => {
 
   test("leads to the next one", async () => {
     const { page } = await open(context, server, chapter);
-    await exerciseOf(page).getByRole("link", { name: "Next exercise: The proof as a program" }).click();
-    await poll(() => isInView(page.getByRole("heading", { name: "The proof as a program" }))).toBe(true);
+    const link = exerciseOf(page).getByRole("link", { name: "Next exercise" });
+    const name = /: (.+) →/.exec((await link.textContent())!)![1]!;
+    expect(name).not.toContain("idempotent");
+    await link.click();
+    await poll(() => isInView(page.getByRole("heading", { name }))).toBe(true);
   });
 
   if (keepsWork) {

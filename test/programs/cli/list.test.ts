@@ -44,7 +44,7 @@ test("an optional exercise is shown, but is in no total", async () => {
   const line = commandLine({ chapters: { "05-two-generals": text } });
   const { out } = await line.type("list");
   expect(out).toContain("2 exercises, 10 points");
-  expect(out).toContain("05-two-generals/double-top-up  10 points, optional");
+  expect(out).toContain("05-two-generals/double-top-up  10 extra points");
   expect((await line.type("list", "--json")).out).not.toContain("double-top-up");
 });
 
@@ -52,8 +52,8 @@ test("the table shows minutes, exercises and points, in columns, and the ids tha
   const { out } = await commandLine({ chapters }).type("list");
   expect(out.split("\n")).toEqual([
     "   05  Two generals      45 min  2 exercises, 10 points",
-    "         05-two-generals/idempotent-receiver  4 points",
-    "         05-two-generals/find-disagreement  6 points",
+    "         main      05-two-generals/idempotent-receiver  4 points, 30 min",
+    "         main      05-two-generals/find-disagreement  6 points, 45 min",
     "   14  Finding a leader  50 min",
     "",
   ]);

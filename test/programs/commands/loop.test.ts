@@ -45,6 +45,12 @@ test("check without a name judges what was begun, and says so when nothing was",
   expect(out).toContain("And then:");
 });
 
+test("check without a name shows a repair that was begun, which cannot fail the command", async () => {
+  const { type, write } = learner();
+  write(`${chapter}/double-top-up`, "export {};");
+  expect(await type("check", "--no-types")).toMatchObject({ exitCode: 0, out: expect.stringContaining("top-up") });
+});
+
 test("a stub fails with exit code 1, and the points are told as JSON", async () => {
   const { type } = learner();
   const { out, exitCode } = await type("check", id, "--json", "--no-types");

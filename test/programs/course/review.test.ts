@@ -17,12 +17,17 @@ const attempt = (day: number, isRight: boolean, id = "15-raft-log/next-leader", 
 const none = { settled: [], predictions: [], attempts: [] };
 /** The first day on which something is due. */
 const dueDay = (records: object) =>
-  Array.from({ length: 200 }, (_, day) => day).find((day) => dueQuestions({ ...none, ...records }, on(day, 0)).length);
+  Array.from({ length: 200 }, (_, day) => day).find((day) => dueQuestions({ ...none, ...records }, on(day, 4)).length);
 
 test("a miss comes back the next morning, then after 3, 7 and 21 days, and then no more", () => {
   const attempts = [attempt(1, false, undefined, 23), ...[2, 5, 12, 33].map((day) => attempt(day, true))];
   const days = attempts.map((_, index) => dueDay({ attempts: attempts.slice(0, index + 1) }));
   expect(days).toEqual([2, 5, 12, 33, undefined]);
+});
+
+test("the day begins at 04:00", () => {
+  expect(dueQuestions({ ...none, attempts: [attempt(1, false, undefined, 23)] }, on(2, 3))).toEqual([]);
+  expect([3, 4].map((hour) => dueDay({ attempts: [attempt(1, false, undefined, hour)] }))).toEqual([1, 2]);
 });
 
 test("a right answer before its day changes nothing, another miss starts again, and no miss brings nothing", () => {
@@ -31,12 +36,13 @@ test("a right answer before its day changes nothing, another miss starts again, 
   expect(dueDay({ attempts: [attempt(1, true)] })).toBeUndefined();
 });
 
-test("a missed prediction comes back, and a right one does not", () => {
-  const settled = { id: "05-x/one", choices: ["yes", "no"], right: "yes", isRight: false };
+test("a missed prediction comes back, unless it has no setting, and a right one does not", () => {
+  const settled = { id: "05-x/one", setting: "", choices: ["yes", "no"], right: "yes", isRight: false };
   const predictions = [{ id: settled.id, at: on(1).toISOString() }];
   const again = { ...attempt(2, true, settled.id), given: undefined };
   expect(dueDay({ settled: [settled], predictions })).toBe(2);
   expect(dueDay({ settled: [settled], predictions, attempts: [again] })).toBe(5);
+  expect(dueDay({ settled: [{ ...settled, setting: undefined }], predictions })).toBeUndefined();
   expect(dueDay({ settled: [{ ...settled, isRight: true }], predictions })).toBeUndefined();
 });
 

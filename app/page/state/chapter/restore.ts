@@ -1,4 +1,6 @@
 /** Restores the course's original text, with undo. */
+import { signal } from "@preact/signals";
+import { announce } from "../../announcer";
 import * as course from "../../client/course";
 import { reasonOf } from "../../model/errors";
 import { merge } from "../../../notebook/merge";
@@ -6,6 +8,16 @@ import { readNotebook, type Notebook } from "../../../notebook/notebook";
 import { remove } from "../../model/operations";
 import { withOriginalRestored, type RestoreExtent } from "../../model/restore";
 import type { ChapterContext } from "./chapter-context";
+
+const noticeDurationMs = 20_000;
+
+/** The latest restoring of cells or a section, which the cell `cell` offers to undo. */
+export const lastRestore = signal<{
+  readonly chapter: ChapterContext;
+  readonly cell: string;
+  readonly backupNote: string;
+  readonly undo: () => void;
+} | null>(null);
 
 /** @param outputSource the notebook whose code produced the incoming outputs */
 function replaceNotebook(chapter: ChapterContext, notebook: Notebook, outputSource: Notebook): void {
@@ -18,20 +30,25 @@ function replaceNotebook(chapter: ChapterContext, notebook: Notebook, outputSour
 }
 
 /**
- * Shows a notice with an Undo button for the last change. Undoing preserves later edits.
+ * Returns a function that undoes the last change, and preserves later edits.
  * @param before the notebook before the change
  */
-export function offerUndo(chapter: ChapterContext, text: string, before: Notebook): void {
+function undoOf(chapter: ChapterContext, before: Notebook): () => void {
   const { document } = chapter;
   const after = document.notebook.peek();
-  const undo = (): void => {
+  return (): void => {
     const current = document.notebook.peek();
     const { notebook } = merge(after.cells, current, before);
     replaceNotebook(chapter, notebook, before);
     const restoredCell = notebook.cells.find(({ id }) => !current.cells.some((cell) => cell.id === id));
     if (restoredCell !== undefined) document.select(restoredCell.id);
   };
-  if (after !== before) chapter.notify(text, { label: "Undo", act: undo });
+}
+
+/** Shows a notice with an Undo button for the change since `before`. */
+export function offerUndo(chapter: ChapterContext, text: string, before: Notebook): void {
+  if (chapter.document.notebook.peek() !== before)
+    chapter.notify(text, { label: "Undo", act: undoOf(chapter, before) });
 }
 
 /**
@@ -61,10 +78,14 @@ export async function restoreOriginal(
           ? remove(after, id)
           : (withOriginalRestored(after, original, extent, id) ?? after);
     }
-    if (after === before) return chapter.notify(`${subject} is as in the course.`);
+    if (after === before) return chapter.notify(`${subject} is as in the course.`, undefined, noticeDurationMs);
     replaceNotebook(chapter, withResultsRestored(before, after, original), original);
     const backupNote = backupLocation === null ? "" : ` Your version is also in ${backupLocation}.`;
-    offerUndo(chapter, `${subject} is as in the course again.${backupNote}`, before);
+    const [text, undo] = [`${subject} is as in the course again.`, undoOf(chapter, before)];
+    const cell = extent === "chapter" ? undefined : after.cells.find(({ id }) => id === selectedId)?.id;
+    lastRestore.value = cell === undefined ? null : { chapter, cell, backupNote, undo };
+    if (cell === undefined) chapter.notify(`${text}${backupNote}`, { label: "Undo", act: undo }, noticeDurationMs);
+    else announce(text);
   } catch (error) {
     chapter.notify(`${subject} was not restored: ${reasonOf(error)}.`);
   }

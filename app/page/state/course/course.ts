@@ -3,7 +3,6 @@
  * home page, and updated locally in between.
  */
 import { computed, signal, type ReadonlySignal } from "@preact/signals";
-import { withoutOptional } from "../../../course/optional-exercises";
 import { galleryId, isShortAnswer } from "../../../course/notebook-ids";
 import { formatCompletion, chapterCompletionOf } from "../../../course/completion";
 import * as course from "../../client/course";
@@ -78,13 +77,9 @@ export const fractionDone = (chapter: course.Chapter): number => chapterCompleti
 export const progressLabel = (chapter: course.Chapter): string =>
   formatCompletion(chapterCompletionOf(chapter), chapter.progress !== null);
 
-/** The earned and the total points of a chapter's exercises. Null if there are none to earn. */
-export function pointsOf(chapter: course.Chapter): { readonly earned: number; readonly all: number } | null {
-  const exercises = withoutOptional(chapter.exercises);
-  const all = exercises.reduce((sum, { points }) => sum + (points ?? 0), 0);
-  const earned = exercises.reduce((sum, { best }) => sum + best, 0);
-  return all === 0 ? null : { earned: Math.min(earned, all), all };
-}
+/** The points earned in all of a chapter's exercises. No total goes with them, since a chapter is done with fewer. */
+export const earnedPointsOf = ({ exercises }: course.Chapter): number =>
+  exercises.reduce((sum, { best, points }) => sum + Math.min(best, points ?? 0), 0);
 
 /** Updates a chapter's entry in the loaded map. */
 function updateChapter(id: string, change: (chapter: course.Chapter) => Partial<course.Chapter>): void {

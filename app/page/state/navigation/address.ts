@@ -7,7 +7,7 @@
  *
  * index.html shows everything else: `#/` the list of chapters, `#evening` the one-evening route, `#summaries` all
  * summaries, `#questions` all questions, `#predictions` the reader's predictions, `#notes` the presenter's notes,
- * `#review` the questions that are due, `#problem-1-…` a problem (see lib/problems/link.ts), and
+ * `#review` the questions that are due, `#problems` all problems, `#problem-1-…` one (see lib/problems/link.ts), and
  * `#/my-notes` one of the reader's own notebooks. `#/14-raft-election`, `#/14-raft-election/split-votes` and
  * `#/14-raft-election/cell:first-vote/term` redirect to the chapter's page, or show the chapter in index.html if the
  * server has no chapter pages.
@@ -75,6 +75,7 @@ export const summariesAddress = `${indexPage}#summaries`;
 export const questionsAddress = `${indexPage}#questions`;
 export const predictionsAddress = `${indexPage}#predictions`;
 export const reviewAddress = `${indexPage}#review`;
+export const problemsAddress = `${indexPage}#problems`;
 export const notesAddress = `${indexPage}#notes`;
 
 /** The ids of the reader's own notebooks, filled when the course map loads. These have no HTML page of their own. */
@@ -132,7 +133,7 @@ const emptyRouteFields = { chapter: null, section: null, cell: null, text: null 
 
 const namedViews = ["evening", "summaries", "questions", "predictions", "notes"] as const;
 const namedViewOf = (hash: string): Route["view"] | undefined =>
-  hash === "#review" || hash.startsWith("#problem-") ? "practice" : namedViews.find((view) => hash === `#${view}`);
+  /^#(?:review$|problems$|problem-)/.test(hash) ? "practice" : namedViews.find((view) => hash === `#${view}`);
 
 /** Parses a fragment of index.html. */
 function parseIndexRoute(hash: string): Route {

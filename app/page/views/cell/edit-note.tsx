@@ -1,17 +1,38 @@
-/** The line below a chapter's cell that the reader has edited, or whose result depends on such an edit. */
+/** The line below a chapter's cell that the reader has edited or restored, or whose result depends on such an edit. */
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
 import type { Cell } from "../../../notebook/notebook";
 import type { EditMark } from "../../model/edits";
 import type { OpenChapter } from "../../state/chapter/chapter";
-import { restoreOriginal } from "../../state/chapter/restore";
+import { lastRestore, restoreOriginal } from "../../state/chapter/restore";
 import { pushAnchor } from "../../state/navigation/route";
 
 export function EditNote({ chapter, cell: { id } }: { chapter: OpenChapter; cell: Cell }): JSX.Element | null {
   // As JSON, so that an equal mark does not render the note again.
   const json = useComputed(() => JSON.stringify(chapter.edits.marks.value.get(id) ?? null)).value;
   const mark = JSON.parse(json) as EditMark | null;
-  if (mark === null) return null;
+  const restored = lastRestore.value;
+  if (restored?.chapter === chapter && restored.cell === id && mark?.cells[0] !== id) {
+    const undo = (): void => {
+      lastRestore.value = null;
+      restored.undo();
+    };
+    return (
+      <>
+        <p class="edit-note" title={restored.backupNote.trim()}>
+          {"Restored · "}
+          <button type="button" class="link" onClick={undo}>
+            Undo
+          </button>
+        </p>
+        {mark && <MarkNote chapter={chapter} id={id} mark={mark} />}
+      </>
+    );
+  }
+  return mark && <MarkNote chapter={chapter} id={id} mark={mark} />;
+}
+
+function MarkNote({ chapter, id, mark }: { chapter: OpenChapter; id: string; mark: EditMark }): JSX.Element {
   const { cells, name } = mark;
   const goToEdit = (): void => {
     pushAnchor(chapter.id, { cell: cells[0]! });

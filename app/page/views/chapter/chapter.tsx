@@ -20,6 +20,7 @@ import { HiddenCellsPlaceholder } from "../cell/hidden-cells";
 import { useCommandKeys } from "./command-keys";
 import { lazyComponent } from "../common/lazy-component";
 import { LabWorkbench } from "../exercise/lab";
+import { LabOffers } from "./lab-offers";
 import { RemainingTasks } from "./remaining-tasks";
 import { LinkedCell, useLinkedCode } from "../cell/linked-code";
 import { CellView } from "../cell/cell-view";
@@ -202,6 +203,7 @@ export function ChapterView({ id, onMenu }: { id: string; onMenu: () => void }):
         {ready && chapterInfo !== undefined && !chapterInfo.own ? (
           <RemainingTasks chapter={chapter} chapterInfo={chapterInfo} />
         ) : null}
+        {ready ? <LabOffers chapter={id} /> : null}
         {ready && chapterInfo?.own === false ? <RelatedAnswers chapter={chapterInfo} /> : null}
         {ready ? <ChapterPager id={id} /> : null}
         {chapter.isShortcutHelpOpen.value ? (

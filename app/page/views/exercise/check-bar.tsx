@@ -1,6 +1,8 @@
-/** The sticky bar below an exercise's editor: Check, the points, and the next exercise. */
+/** The sticky bar below an exercise's editor: Check, the points, and the next step of the main path. */
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
+import { problemRoundsIn } from "../../../course/problem-rounds";
+import { mainPathOf } from "../../../notebook/deeper";
 import { exerciseOf } from "../../../notebook/exercise";
 import { outline } from "../../../notebook/outline";
 import type { OpenChapter } from "../../state/chapter/chapter";
@@ -9,12 +11,11 @@ import type { ExerciseGrading } from "../../state/exercises/grading";
 import { addressOf } from "../../state/navigation/route";
 
 interface LinkTarget {
-  readonly kind: "exercise" | "chapter";
+  readonly kind: "exercise" | "step" | "chapter";
   readonly title: string;
   readonly address: string;
 }
 
-/** The link to the next chapter, which is shown at a chapter's last exercise. */
 function nextChapter(id: string): LinkTarget | null {
   const chapters = chaptersOf(currentCourse.peek());
   const index = chapters.findIndex((chapter) => chapter.id === id);
@@ -22,16 +23,23 @@ function nextChapter(id: string): LinkTarget | null {
   return next === undefined ? null : { kind: "chapter", title: next.title, address: addressOf(next.id) };
 }
 
-/** The exercise after this one in the chapter: its title, and the address of the heading above it. */
-function nextExercise({ document, id }: OpenChapter, cellId: string): LinkTarget | null {
+/** What follows an exercise on the main path: an exercise, the questions and problems, or the next chapter. */
+function nextStep({ document, id }: OpenChapter, cellId: string): LinkTarget | null {
   const notebook = document.notebook.peek();
-  const { cells } = notebook;
-  const currentIndex = cells.findIndex((cell) => cell.id === cellId);
-  const nextIndex = cells.findIndex((cell, index) => index > currentIndex && exerciseOf(cell) !== null);
-  const next = cells[nextIndex];
-  if (next === undefined) return nextChapter(id);
-  const cellsBetween = new Set(cells.slice(currentIndex, nextIndex).map((cell) => cell.id));
-  const heading = outline(notebook).findLast((candidate) => cellsBetween.has(candidate.cellId));
+  const later = new Set(notebook.cells.slice(notebook.cells.findIndex((cell) => cell.id === cellId) + 1));
+  const cells = mainPathOf(notebook.cells).filter((cell) => later.has(cell));
+  const next = cells.find((cell) => exerciseOf(cell) !== null);
+  const cellsBetween = new Set(cells.slice(0, next && cells.indexOf(next)).map((cell) => cell.id));
+  const headings = outline(notebook).filter((candidate) => cellsBetween.has(candidate.cellId));
+  if (next === undefined) {
+    const questions = headings.find(({ text }) => text === "Questions to test yourself");
+    const [round] = problemRoundsIn(cells);
+    const first = cells.find((cell) => cell.id === questions?.cellId || cell.id === round?.cell);
+    if (first === undefined) return nextChapter(id);
+    const title = round === undefined ? questions!.text : "Questions and problems";
+    return { kind: "step", title, address: addressOf(id, { cell: first.id }) };
+  }
+  const heading = headings.at(-1);
   if (heading === undefined) return null;
   const exerciseInfo = chapterOf(id)?.exercises.find((exercise) => exercise.id === exerciseOf(next));
   return {
@@ -56,11 +64,11 @@ export function Points({ grading }: { grading: ExerciseGrading }): JSX.Element |
   );
 }
 
-/** The link to the exercise after the cell `cellId`, or else to the next chapter. */
+/** The link to the step of the main path after the cell `cellId`. */
 export function NextLink({ chapter, cellId }: { chapter: OpenChapter; cellId: string }): JSX.Element | null {
   const { structureKey } = chapter.document;
   // Reading `structureKey` recomputes the link when cells are added, removed or moved.
-  const next = useComputed(() => (structureKey.value === "" ? null : nextExercise(chapter, cellId))).value;
+  const next = useComputed(() => (structureKey.value === "" ? null : nextStep(chapter, cellId))).value;
   return next === null ? null : (
     <a class="next-exercise" href={next.address}>
       Next {next.kind}

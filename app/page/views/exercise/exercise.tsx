@@ -1,6 +1,6 @@
 /** An exercise in a chapter: its task, the answer's editor, the check and its result. */
 import { useComputed } from "@preact/signals";
-import type { JSX } from "preact";
+import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { parsePredictionAnswer, taskForButtons } from "../../model/prediction-answer";
 import type { OpenChapter } from "../../state/chapter/chapter";
@@ -57,11 +57,19 @@ function useHiddenAnswer(exercise: OpenExercise): readonly [boolean, () => void]
   return [presenting.value && !isShown.current, show];
 }
 
-/** The task and the answer's input: an editor, or buttons for a prediction. */
+/**
+ * The task and the answer's input: an editor, or buttons for a prediction. `children` stand above the editor, so that
+ * they stay in place when it grows.
+ */
 function AnswerInput({
   cellId,
+  children,
   ...context
-}: AnswerEditorContext & { readonly cellId: string; readonly onCheck: () => void }): JSX.Element {
+}: AnswerEditorContext & {
+  readonly cellId: string;
+  readonly onCheck: () => void;
+  readonly children: ComponentChildren;
+}): JSX.Element {
   const { exercise, grading, chapter, onCheck } = context;
   const [isEditingFile, setEditingFile] = useState(false);
   const choices = grading.state.value?.choices;
@@ -72,6 +80,7 @@ function AnswerInput({
   return (
     <>
       <TaskDescription exercise={exercise} chapter={chapter} cellId={cellId} hasButtons={hasButtons} />
+      {children}
       <FileBar exercise={exercise}>
         {prediction === null ? null : (
           <button type="button" class="small" onClick={() => setEditingFile(!isEditingFile)}>
@@ -159,8 +168,11 @@ export function ExerciseEditor({
         </>
       ) : (
         <>
-          <AnswerInput {...context} cellId={cellId} />
-          {isSchedule(file.content) ? <PlayExercise session={playableExercise} /> : null}
+          <AnswerInput {...context} cellId={cellId}>
+            {isSchedule(file.content) ? (
+              <PlayExercise session={playableExercise} grading={grading} onCheck={() => void check(false)} />
+            ) : null}
+          </AnswerInput>
           <CheckBar {...context} cellId={cellId} />
           <ExerciseOutcome exercise={exercise} grading={grading} chapter={chapter} cellId={cellId} />
         </>

@@ -15,7 +15,7 @@ import {
   courseLoadError,
   galleryOf,
   loadCourse,
-  pointsOf,
+  earnedPointsOf,
   progressLabel,
   fractionDone,
   shortAnswersOf,
@@ -25,6 +25,7 @@ import {
   addressOf,
   standaloneChapterId,
   eveningAddress,
+  problemsAddress,
   questionsAddress,
   summariesAddress,
 } from "../../state/navigation/address";
@@ -123,8 +124,8 @@ function ChapterRow({
   highlight: "none" | "this" | "needed" | "other";
   onHover: (id: string | null) => void;
 }): JSX.Element {
-  const { passed, exercises, answered, predictions } = chapterCompletionOf(chapter);
-  const points = pointsOf(chapter);
+  const { passed, exercises, answered, predictions, done } = chapterCompletionOf(chapter);
+  const points = earnedPointsOf(chapter);
   return (
     <li
       class={`map-row pointed-${highlight}`}
@@ -150,9 +151,9 @@ function ChapterRow({
         {chapter.minutes === null ? null : <span>{formatChapterDuration(chapter.id, chapter.minutes)}</span>}
         <Tally done={passed} total={exercises} noun="exercise" />
         {answered === 0 ? null : <Tally done={answered} total={predictions} noun="prediction" />}
-        {points === null || points.earned === 0 ? null : (
-          <span class={points.earned === points.all ? "earned is-full" : "earned"}>
-            {points.earned} of {points.all} points
+        {points === 0 ? null : (
+          <span class={done ? "earned is-full" : "earned"}>
+            {points} {points === 1 ? "point" : "points"}
           </span>
         )}
         <Prerequisites chapter={chapter} onHover={onHover} />
@@ -229,6 +230,11 @@ function SideLinks({ chapters }: { chapters: readonly Chapter[] }): JSX.Element 
       {hasEveningTour(chapters) && lastChapter() !== undefined ? (
         <SideLink href={eveningAddress} title={eveningTour.title}>
           {stepsDone === 0 ? "A guided route" : `${stepsDone} of ${eveningTour.stops.length} steps done`}
+        </SideLink>
+      ) : null}
+      {chapters.some(({ problems }) => problems !== undefined) ? (
+        <SideLink href={problemsAddress} title="Problems">
+          Practise one rule
         </SideLink>
       ) : null}
       {gallery === undefined ? null : (

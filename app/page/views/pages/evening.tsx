@@ -8,6 +8,7 @@ import { chapterNumberOf } from "../../client/course";
 import { addressOf, eveningAddress } from "../../state/navigation/address";
 import { eveningProgress, goToStep } from "../../state/course/evening";
 import { Icon, ProgressRing } from "../common/icons";
+import { EveningResults } from "./evening-results";
 import { PlainPage } from "./plain-page";
 
 const { stops } = eveningTour;
@@ -110,7 +111,10 @@ export function Evening({ onMenu }: { onMenu: () => void }): JSX.Element {
     <PlainPage name="evening" title={eveningTour.title} onMenu={onMenu}>
       <p>{isFinished ? `You have finished all ${stops.length} steps.` : eveningTour.summary}</p>
       {isFinished ? (
-        <Ending />
+        <>
+          <EveningResults />
+          <Ending />
+        </>
       ) : (
         <StepCard step={nextStep}>
           {nextStep === 0 ? "Start" : "Continue"} with step {nextStep + 1} · {minutesLeft} minutes to go

@@ -7,7 +7,7 @@ import {
   chaptersOf,
   galleryOf,
   ownNotebooksOf,
-  pointsOf,
+  earnedPointsOf,
   progressLabel,
   fractionDone,
   shortAnswersOf,
@@ -28,17 +28,14 @@ export function Brand(): JSX.Element {
   );
 }
 
-/** The points earned in a chapter's exercises, such as "8/11". Hidden while there are none. */
+/** The points earned in a chapter's exercises. Hidden while there are none. */
 function EarnedPoints({ chapter }: { chapter: Chapter }): JSX.Element | null {
-  const points = pointsOf(chapter);
-  if (points === null || points.earned === 0) return null;
-  const { earned, all: total } = points;
+  const earned = earnedPointsOf(chapter);
+  if (earned === 0) return null;
   return (
-    <span class={earned === total ? "earned is-full" : "earned"}>
-      <span aria-hidden="true">
-        {earned}/{total}
-      </span>
-      <span class="unseen">{`, ${earned} of ${total} points,`}</span>
+    <span class={fractionDone(chapter) === 1 ? "earned is-full" : "earned"}>
+      <span aria-hidden="true">{earned} pt</span>
+      <span class="unseen">{`, ${earned} ${earned === 1 ? "point" : "points"},`}</span>
     </span>
   );
 }
@@ -98,6 +95,14 @@ function PersonalLinks(): JSX.Element {
   );
 }
 
+/** Scrolls a chapter's row to the top of the list, unless it is in view with all its sections. */
+function revealRow(row: HTMLElement): void {
+  const list = row.closest(".sidebar-lists");
+  if (list === null) return;
+  const [{ top, bottom }, frame] = [row.getBoundingClientRect(), list.getBoundingClientRect()];
+  if (top < frame.top || bottom > frame.bottom) list.scrollTop += top - frame.top;
+}
+
 export function Sidebar({ open, onClose }: { open: boolean; onClose: () => void }): JSX.Element {
   const nav = useRef<HTMLElement>(null);
   const currentChapter = route.value.chapter;
@@ -111,8 +116,13 @@ export function Sidebar({ open, onClose }: { open: boolean; onClose: () => void 
     return () => removeEventListener("keydown", onKey);
   }, [open]);
   useEffect(() => {
-    nav.current?.querySelector('[aria-current="page"]')?.scrollIntoView({ block: "nearest" });
-  }, [currentChapter]);
+    const row = nav.current?.querySelector('[aria-current="page"]')?.closest("li");
+    if (!row) return;
+    // The row grows when the chapter's sections arrive.
+    const observer = new ResizeObserver(() => revealRow(row));
+    observer.observe(row);
+    return () => observer.disconnect();
+  }, [currentChapter, currentCourse.value === null]);
   return (
     <>
       {open ? <div class="scrim" onClick={onClose} /> : null}

@@ -1,4 +1,5 @@
 /** Extracts the history of client operations from a trace, to check linearizability or a weaker consistency model. */
+import { OptionError } from "../options/errors";
 import type { Operation } from "../protocol";
 import type { Trace } from "./trace";
 
@@ -10,6 +11,10 @@ type MutableOperation = { -readonly [Field in keyof Operation]: Operation[Field]
  * @throws RangeError where an operation returned that had not begun, or that had returned already
  */
 export function historyOf(trace: Trace): readonly Operation[] {
+  if (typeof trace?.events !== "object") {
+    const allowed = "the trace of a run, run.trace. A list of operations that you recorded is a history already";
+    throw new OptionError("trace", trace, allowed);
+  }
   const history: MutableOperation[] = [];
   const operationsById = new Map<number, MutableOperation>();
   for (const event of trace.events) {

@@ -56,6 +56,7 @@ export function checkCausal(history: readonly Operation[], options: CausalOption
             why: "several writes could have caused the same read: let clients write different values",
           }),
     history,
+    reading: { check: (other) => checkCausal(other, options) },
     describe: (index) => describedAccess(history[index]!),
     operations: accesses.length,
     explored: tried,

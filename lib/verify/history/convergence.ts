@@ -65,6 +65,7 @@ export function checkConvergence(history: readonly Operation[], options: Converg
     checked: "convergent",
     ...outcome,
     history,
+    reading: { check: (other) => checkConvergence(other, options) },
     describe: (index) => describedAccess(history[index]!),
     operations: accesses.length,
     explored: settledReads.length,

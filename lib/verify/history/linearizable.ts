@@ -59,6 +59,7 @@ export function checkLinearizable(
     ...outcome,
     remark: remarkOnModel(parts),
     history,
+    reading: { model, check: (other) => checkLinearizable(other, model, options) },
     describe: (index) => describeWithModel(model, history[index]!),
     operations: checkedIndices.length,
     explored: fastPathResult?.explored ?? search.explored,

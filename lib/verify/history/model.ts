@@ -3,21 +3,7 @@
  * when one client uses it at a time.
  *
  * Operations and results are plain data. The library's own models share one vocabulary, and so do the clients of its
- * protocols; a register is a key-value store without keys:
- *
- * | operation | result |
- * |---|---|
- * | `{ kind: "read", key? }`, also `"get"` | the value; null where nothing was written |
- * | `{ kind: "write", key?, value }`, also `"put"` | ignored |
- * | `{ kind: "delete", key? }` | ignored |
- * | `{ kind: "append", key?, value }` (texts) | ignored |
- * | `{ kind: "compareAndSet", key?, expected, value }` | whether it replaced `expected` by `value` |
- * | `{ kind: "increment", by? }` | the new count, or null: ignored |
- * | `{ kind: "enqueue", value }`, `{ kind: "dequeue" }` | ignored; the value taken, null where empty |
- * | `{ kind: "add", value }`, `{ kind: "remove", value }` | whether the set changed, or null: ignored |
- * | `{ kind: "contains", value }`, `{ kind: "members" }` | whether it is in; the members in any order |
- * | `{ kind: "transfer", from, to, amount }`, with `"get"` of a key | whether there was enough money |
- * | `{ kind: "acquire" }`, `{ kind: "release" }` | whether it was done, or a fencing token that grows; null: done |
+ * protocols; a register is a key-value store without keys. docs/examples.md has the table of operations.
  *
  * An operation that was refused and certainly had no effect has the result `{ kind: "refused" }`: it is left out. One
  * that never returned may have taken effect at any time after its call, or may yet, or never.

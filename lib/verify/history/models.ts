@@ -1,4 +1,4 @@
-/** The built-in sequential specifications for the history checkers. `model.ts` lists their operations and results. */
+/** The built-in sequential specifications for the history checkers. `shapes.ts` lists their operations and results. */
 import { canonical, ownField, sameData } from "../../model/data";
 import { refuseUnknown } from "../../options/errors";
 import type { Data } from "../../protocol";
@@ -7,6 +7,7 @@ import type { Fields } from "./operations";
 import { queue } from "./queue";
 import { compareAndSetKinds, registerKinds, registerLike } from "./register";
 import { formatReportValue } from "./sentences";
+import { withShapes } from "./shapes";
 import type { DeterministicModel, NondeterministicModel } from "./model";
 
 /** The options of the register and key-value models. */
@@ -18,31 +19,31 @@ export interface ModelOptions {
 /** One value that is read and written. */
 function register(options: ModelOptions = {}): DeterministicModel {
   refuseUnknown("", options, ["initial"]);
-  return registerLike("register", registerKinds, options.initial ?? null);
+  return withShapes("one object", registerLike("register", registerKinds, options.initial ?? null));
 }
 
 /** A register that can also be replaced on the condition that it holds an expected value. */
 function compareAndSet(options: ModelOptions = {}): DeterministicModel {
   refuseUnknown("", options, ["initial"]);
-  return registerLike("compare-and-set register", compareAndSetKinds, options.initial ?? null);
+  return withShapes("one object", registerLike("compare-and-set register", compareAndSetKinds, options.initial ?? null));
 }
 
 /** One compare-and-set register per key, each checked separately. Operations without a key share one register. */
 function keyValue(options: ModelOptions = {}): DeterministicModel {
   refuseUnknown("", options, ["initial"]);
-  return {
+  return withShapes<DeterministicModel>("keys", {
     ...registerLike("key", compareAndSetKinds, options.initial ?? null),
     partition: (operation) => {
       const { key } = fieldsOf("key", operation, compareAndSetKinds);
       return key === undefined ? "" : typeof key === "string" ? key : canonical(key);
     },
-  };
+  });
 }
 
 /** A counter that clients increment and read. */
 function counter(options: { readonly initial?: number } = {}): NondeterministicModel<number> {
   refuseUnknown("", options, ["initial"]);
-  return {
+  return withShapes<NondeterministicModel<number>>("one object", {
     name: "counter",
     initial: options.initial ?? 0,
     next(state, operation, result) {
@@ -59,7 +60,7 @@ function counter(options: { readonly initial?: number } = {}): NondeterministicM
         : `read ${formatReportValue(result)}`;
     },
     readOnly: changesNothing,
-  };
+  });
 }
 
 const setKinds = ["add", "remove", "contains", "members"];
@@ -70,7 +71,7 @@ function set(options: { readonly initial?: readonly Data[] } = {}): Nondetermini
   const sortUnique = (members: Iterable<string>): readonly string[] => [...new Set(members)].toSorted();
   const matchesResult = (result: Data | undefined, expected: boolean): boolean =>
     result === undefined || result === null || result === expected;
-  return {
+  return withShapes<NondeterministicModel<readonly string[]>>("one object", {
     name: "set",
     initial: sortUnique((options.initial ?? []).map((member) => canonical(member))),
     next(state, operation, result) {
@@ -93,7 +94,7 @@ function set(options: { readonly initial?: readonly Data[] } = {}): Nondetermini
     },
     describe: describeSet,
     readOnly: changesNothing,
-  };
+  });
 }
 
 function describeSet(operation: Data, result: Data | undefined): string {
@@ -119,7 +120,7 @@ export type LockState = { readonly holder: string | null; readonly token: number
 
 /** A lock that one client holds at a time. It is not reentrant. */
 function lock(): NondeterministicModel<LockState> {
-  return {
+  return withShapes<NondeterministicModel<LockState>>("one object", {
     name: "lock",
     initial: { holder: null, token: 0 },
     // An operation's outcome depends on which client calls it.
@@ -144,7 +145,7 @@ function lock(): NondeterministicModel<LockState> {
       if (result === false) return "did not get the lock";
       return typeof result === "number" ? `got the lock with token ${result}` : "got the lock";
     },
-  };
+  });
 }
 
 /** Balances by account. A missing account has the opening balance. */
@@ -158,12 +159,13 @@ function bank(options: { readonly opening?: number } = {}): DeterministicModel<B
   refuseUnknown("", options, ["opening"]);
   const { opening = 100 } = options;
   const balanceOf = (state: Balances, account: Data | undefined): number => ownField(state, String(account)) ?? opening;
-  return {
+  return withShapes<DeterministicModel<Balances>>("keys", {
     name: "bank",
     initial: {},
     apply(state, operation) {
       const { kind, key, from, to, amount } = fieldsOf("bank", operation, ["get", "transfer"]);
       if (kind === "get") return { state, result: balanceOf(state, key) };
+      if (Number.isNaN(Number(amount))) throw new RangeError(`bank: operation is ${canonical(operation)}; its \`amount\` must be a number`);
       if (balanceOf(state, from) < Number(amount)) return { state, result: false };
       if (from === to) return { state, result: true };
       const newBalances = {
@@ -179,7 +181,7 @@ function bank(options: { readonly opening?: number } = {}): DeterministicModel<B
       const transfer = `${formatReportValue(amount)} from ${String(from)} to ${String(to)}`;
       return result === false ? `could not move ${transfer}` : `moved ${transfer}`;
     },
-  };
+  });
 }
 
 /** Sequential specifications for `checkLinearizable` and `checkSequential`: `models.register()` and so on. */

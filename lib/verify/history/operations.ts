@@ -1,4 +1,4 @@
-/** Helpers that parse the standard operations listed in `model.ts`. */
+/** Helpers that parse the standard operations listed in `shapes.ts`. */
 import { canonical } from "../../model/data";
 import type { Data } from "../../protocol";
 

@@ -19,6 +19,7 @@ import { changesNothing, fieldsOf } from "./operations";
 import type { Fields } from "./operations";
 import { firstInFirstOut, takenBy } from "./queue-order";
 import { formatReportValue } from "./sentences";
+import { withShapes } from "./shapes";
 
 const queueKinds = ["enqueue", "dequeue"];
 
@@ -51,7 +52,7 @@ const sharedModelFields: Pick<ModelBase<Data, Data>, "name" | "readOnly" | "desc
 export function queue(options: { readonly initial?: readonly Data[] } = {}): DeterministicModel<readonly Data[]> {
   refuseUnknown("", options, ["initial"]);
   const { initial = [] } = options;
-  return {
+  return withShapes<DeterministicModel<readonly Data[]>>("one object", {
     ...sharedModelFields,
     initial,
     apply(state, operation) {
@@ -60,7 +61,7 @@ export function queue(options: { readonly initial?: readonly Data[] } = {}): Det
       return { state: state.slice(1), result: state[0] ?? null };
     },
     ...(initial.length === 0 ? { prepare } : {}),
-  };
+  });
 }
 
 /** Items are identified by the index of their enqueue. */

@@ -51,6 +51,7 @@ export function checkSequential(
     ...(outcome.wrong ? { wrong: outcome.wrong, origins: outcome.origins ?? [] } : {}),
     remark: remarkOnModel(parts),
     history,
+    reading: { model, check: (other) => checkSequential(other, model, options) },
     describe: (index) => describeWithModel(model, history[index]!),
     operations: checkedIndices.length,
     explored,

@@ -78,6 +78,7 @@ export function checkSession(
           }
         : { verdict: guarantee, why: "no client saw a violation" }),
     history,
+    reading: { check: (other) => checkSession(other, guarantee, options) },
     describe: (index) => describedAccess(history[index]!),
     operations: accesses.length,
     explored: reads.length,

@@ -3,6 +3,8 @@ import { remarksOnPass } from "../../options/empty-pass";
 import type { Operation } from "../../protocol";
 import { counted } from "../../text/plural";
 import { rounded } from "./sentences";
+import { checkShapes } from "./shapes";
+import type { Reading } from "./shapes";
 import { hasJudgedResult, remarksOn } from "./well-formed";
 
 /** The result of a history check: the condition held, was violated, or could not be decided within the limits. */
@@ -39,6 +41,7 @@ export interface VerdictParts<Condition extends string> extends Omit<
   "toString" | "remarks"
 > {
   readonly history: readonly Operation[];
+  readonly reading: Reading;
   /** A warning about the model. Default: none. */
   readonly remark?: string | undefined;
   /** Whether `checked` is a noun ("monotonic reads") rather than an adjective ("linearizable"). Default false. */
@@ -49,14 +52,14 @@ export interface VerdictParts<Condition extends string> extends Omit<
 
 const maxListedOperations = 20;
 /** The fields of `VerdictParts` that are not copied to the verdict. */
-const omittedFields: readonly string[] = ["history", "describe", "noun", "remark"];
+const omittedFields: readonly string[] = ["history", "reading", "describe", "noun", "remark"];
 
 /** Builds a printable verdict. It contains neither the history nor anything else that is large. */
 export function verdictOf<Condition extends string>(parts: VerdictParts<Condition>): HistoryVerdict<Condition> {
   const { history, describe, remark, wrong = [] } = parts;
   const emptyPassRemarks =
     parts.verdict === parts.checked ? remarksOnPass({ hasResults: history.some(hasJudgedResult) }) : [];
-  const remarks = remarksOn(history).concat(remark ?? [], emptyPassRemarks);
+  const remarks = remarksOn(history).concat(checkShapes(history, parts.verdict, parts.reading), remark ?? [], emptyPassRemarks);
   let text = formatHeadline(parts);
   for (const index of wrong.slice(0, maxListedOperations)) text += `\n${formatOperationLine(history, index, describe)}`;
   if (wrong.length > maxListedOperations) text += `\n  and ${wrong.length - maxListedOperations} more`;

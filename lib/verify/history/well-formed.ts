@@ -48,7 +48,7 @@ export function hasJudgedResult(operation: Operation): boolean {
   return operation.returned !== undefined && !mayBeSilent(operation.operation) && !wasRefused(operation);
 }
 
-/** The operations of `model.ts` whose results are checked, and those whose results are ignored. */
+/** The operations of `shapes.ts` whose results are checked, and those whose results are ignored. */
 const kindsWithResult = ["read", "get", "contains", "members", "dequeue", "compareAndSet", "transfer"];
 const kindsWithoutResult = ["write", "put", "delete", "append", "enqueue"];
 
@@ -98,7 +98,7 @@ function remarkOnMissingReturn(history: readonly Operation[]): string | undefine
 const errorPattern = /^(?:time[sd]?[ _-]?out|err(?:or)?|fail(?:ed|ure)?|unknown|unavailable)\b/i;
 
 /** Whether a result is one of the usual ways to record a failure: "timeout", `{ error: … }`, `{ ok: false }`. */
-function looksLikeError(result: Data | undefined): boolean {
+export function looksLikeError(result: Data | undefined): boolean {
   if (typeof result === "string") return errorPattern.test(result);
   if (typeof result !== "object" || result === null) return false;
   const { error, ok, kind, status, type } = result as { readonly [field: string]: Data | undefined };

@@ -1,0 +1,192 @@
+/**
+ * Compares a history with the shapes of the built-in models' operations (docs/examples.md has the table). A model reads
+ * a missing field as null and ignores unknown ones, which is often what was meant. So a history is refused only if a
+ * field that was ignored changes the verdict. Other doubts become remarks.
+ */
+import { canonical } from "../../model/data";
+import { formatForError } from "../../options/errors";
+import type { Data, Operation } from "../../protocol";
+import { wasRefused } from "./events";
+import type { HistoryModel } from "./model";
+import type { Fields } from "./operations";
+import { looksLikeError } from "./well-formed";
+
+interface Shape {
+  readonly required: readonly string[];
+  readonly optional?: readonly string[];
+  /** The results that the model understands, as a test and in words. Default: all. */
+  readonly result?: readonly [isAllowed: (result: Data) => boolean, allowed: string];
+}
+
+const flag: Shape["result"] & {} = [(result) => typeof result === "boolean", "true or false"];
+const flagOrNull: typeof flag = [(result) => result === null || typeof result === "boolean", "true, false or null"];
+const noError = (allowed: string): typeof flag => [(result) => !looksLikeError(result), allowed];
+
+const kinds = (names: string, shape: Shape): (readonly [string, Shape])[] => names.split(" ").map((name) => [name, shape]);
+
+const shapes: ReadonlyMap<Data | undefined, Shape> = new Map([
+  ...kinds("read get dequeue", { required: [], result: noError("the value that was found") }),
+  ...kinds("write put append enqueue", { required: ["value"] }),
+  ...kinds("delete", { required: [] }),
+  ...kinds("compareAndSet", { required: ["expected", "value"], result: flag }),
+  ...kinds("increment", {
+    required: [],
+    optional: ["by"],
+    result: [(result) => result === null || typeof result === "number", "the new count or null"],
+  }),
+  ...kinds("add remove", { required: ["value"], result: flagOrNull }),
+  ...kinds("contains", { required: ["value"], result: flag }),
+  ...kinds("members", { required: [], result: [Array.isArray, "a list"] }),
+  ...kinds("transfer", { required: ["from", "to", "amount"], result: flag }),
+  ...kinds("acquire release", { required: [], result: noError("true, false or a token") }),
+]);
+
+/** The names under which other tools record each field. */
+const otherNames: { readonly [field: string]: readonly string[] } = {
+  value: ["val", "v", "to", "new", "newValue", "data", "item", "element", "member", "payload"],
+  expected: ["from", "old", "oldValue", "expect", "prev", "previous", "prevValue", "compare"],
+  key: ["k", "path", "account", "register"],
+  by: ["amount", "delta", "value", "n"],
+  from: ["source", "src", "sender"],
+  to: ["target", "destination", "dest", "dst", "receiver"],
+};
+
+/** Whether a model tells keys apart, or describes one object. */
+type Scope = "keys" | "one object";
+
+/** By a built-in model's step function, which a copy of the model keeps unless it changes what operations mean. */
+const scopes = new WeakMap<object, Scope>();
+const stepOf = (model: object): object => Reflect.get(model, "next") ?? Reflect.get(model, "apply");
+/** The partitions of the built-in models. One of the user's may read any field. */
+const partitions = new WeakSet<object>();
+
+/** Marks a model as one whose operations have these shapes. */
+export function withShapes<Model extends { readonly initial: Data; readonly partition?: object }>(scope: Scope, model: Model): Model {
+  scopes.set(stepOf(model), scope);
+  if (model.partition) partitions.add(model.partition);
+  return model;
+}
+
+/** How a checker has read a history. */
+export interface Reading {
+  /** Absent for the checkers that know only reads and writes of keys. */
+  readonly model?: HistoryModel;
+  /** Checks another history in the same way. */
+  readonly check: (history: readonly Operation[]) => { readonly verdict: string };
+}
+
+/** An operation that does not have its kind's shape. */
+interface Misfit {
+  readonly index: number;
+  readonly missing: readonly string[];
+  readonly ignored: readonly string[];
+  /** The ignored fields that have another tool's name for an absent one. */
+  readonly renames: readonly (readonly [given: string, needed: string])[];
+}
+
+const fieldsOf = ({ operation }: Operation): Fields => operation as Fields;
+const shapeOf = (call: Operation): Shape | undefined => (wasRefused(call) ? undefined : shapes.get(fieldsOf(call)?.["kind"]));
+const quoted = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(" and ");
+const named = (history: readonly Operation[], index: number): string => `history[${index}] (${formatForError(history[index]!.operation)})`;
+
+function misfitsOf(history: readonly Operation[], scope: Scope): readonly Misfit[] {
+  const misfits: Misfit[] = [];
+  for (let index = 0; index < history.length; index++) {
+    const shape = shapeOf(history[index]!);
+    if (!shape) continue;
+    const fields = fieldsOf(history[index]!);
+    const { required, optional = [] } = shape;
+    const isAbsent = (name: string): boolean => fields[name] === undefined;
+    const isIgnored = (name: string): boolean => name !== "kind" && name !== "key" && !required.includes(name) && !optional.includes(name);
+    const names = Object.keys(fields);
+    if (!names.some(isIgnored) && !required.some(isAbsent)) continue;
+    const ignored = names.filter(isIgnored);
+    const renames = [...required, ...optional, ...(scope === "keys" ? ["key"] : [])].filter(isAbsent).flatMap((needed) => {
+      const given = otherNames[needed]?.find((name) => ignored.includes(name) && !isAbsent(name));
+      return given === undefined ? [] : [[given, needed] as const];
+    });
+    misfits.push({ index, missing: required.filter(isAbsent), ignored, renames });
+  }
+  return misfits;
+}
+
+function refuseMisnamed(history: readonly Operation[], misfits: readonly Misfit[], verdict: string, { check }: Reading): void {
+  const misnamed = misfits.filter(({ renames }) => renames.length > 0);
+  if (misnamed.length === 0) return;
+  const renamed = [...history];
+  for (const { index, renames } of misnamed) {
+    const fields = fieldsOf(history[index]!);
+    const added = Object.fromEntries(renames.map(([given, needed]) => [needed, fields[given]!]));
+    renamed[index] = { ...history[index]!, operation: { ...fields, ...added } };
+  }
+  if ([verdict, "unknown"].includes(check(renamed).verdict)) return;
+  const { index, renames } = misnamed[0]!;
+  const [given, needed] = [renames.map(([name]) => name), renames.map(([, name]) => name)];
+  throw new RangeError(
+    `${named(history, index)} lacks ${quoted(needed)}, and ignoring ${quoted(given)} changes the verdict. ` +
+      `Rename ${quoted(given)} to ${quoted(needed)}`,
+  );
+}
+
+/** For a model of one object. */
+function remarkOnKeys(history: readonly Operation[], verdict: string, { check }: Reading): string | undefined {
+  const byKey = new Map<string, Operation[]>();
+  for (const call of history) {
+    const key = shapeOf(call) && fieldsOf(call)["key"];
+    if (key !== undefined && !byKey.get(canonical(key))?.push(call)) byKey.set(canonical(key), [call]);
+  }
+  if (byKey.size < 2) return undefined;
+  const text =
+    `the field \`key\` has ${byKey.size} values, but this model describes one object and ignores it. ` +
+    "Check each key's operations separately, or use models.keyValue() for reads and writes";
+  // A key that only some operations have, such as an idempotency key, does not name an object.
+  if (history.some((call) => shapeOf(call) && fieldsOf(call)["key"] === undefined)) return verdict === "violation" ? text : undefined;
+  if (verdict === "violation" && [...byKey.values()].every((calls) => check(calls).verdict !== "violation")) throw new RangeError(text);
+  return text;
+}
+
+function remarkOnFields(history: readonly Operation[], misfits: readonly Misfit[], isViolation: boolean): string | undefined {
+  const misfit =
+    misfits.find(({ missing, ignored }) => missing.length > 0 && ignored.length > 0) ??
+    misfits.find(({ missing, renames }) => renames.length > 0 || (isViolation && missing.length > 0)) ??
+    (isViolation ? misfits[0] : undefined);
+  if (!misfit) return undefined;
+  const { index, missing, ignored } = misfit;
+  const parts = [
+    ...(missing.length > 0 ? [`lacks ${quoted(missing)}`] : []),
+    ...(ignored.length > 0 ? [`has ${quoted(ignored)}, which the model ignores`] : []),
+  ];
+  return `${named(history, index)} ${parts.join(", and ")}`;
+}
+
+function remarkOnResults(history: readonly Operation[], isViolation: boolean): string | undefined {
+  const index = history.findIndex((call) => {
+    const { returned, result } = call;
+    if (returned === undefined || result === undefined || shapeOf(call)?.result?.[0](result) !== false) return false;
+    // A read that passes has found a value that was written, whatever it looks like.
+    return isViolation || !["read", "get", "dequeue"].includes(fieldsOf(call)["kind"] as string);
+  });
+  if (index < 0) return undefined;
+  const call = history[index]!;
+  return (
+    `${named(history, index)} has the \`result\` ${formatForError(call.result)}, where the model expects ` +
+    `${shapeOf(call)!.result![1]}. Leave \`returned\` and \`result\` out if the call timed out`
+  );
+}
+
+/**
+ * The remarks on operations that a built-in model may have misread.
+ * @throws RangeError that names the field, if ignoring it changes the verdict
+ */
+export function checkShapes(history: readonly Operation[], verdict: string, reading: Reading): readonly string[] {
+  const { model } = reading;
+  const scope = model ? scopes.get(stepOf(model)) : "keys";
+  if (scope === undefined || (model?.partition && !partitions.has(model.partition))) return [];
+  const misfits = misfitsOf(history, scope);
+  if (verdict !== "unknown") refuseMisnamed(history, misfits, verdict, reading);
+  return [
+    scope === "one object" ? remarkOnKeys(history, verdict, reading) : undefined,
+    remarkOnFields(history, misfits, verdict === "violation"),
+    remarkOnResults(history, verdict === "violation"),
+  ].filter((remark) => remark !== undefined);
+}

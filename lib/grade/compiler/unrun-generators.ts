@@ -1,13 +1,20 @@
 /**
- * Finds a forgotten `yield*` by its type: a call or a generator whose value is discarded, or used as a condition. Such
- * code compiles and runs, but the generator's body never does. Cells and answers share this check. Keeping a generator
- * for later is no mistake, and `void` discards one on purpose.
+ * Finds a forgotten `yield*` by its type: a generator that is discarded, tested, compared, returned by another
+ * generator, or passed on to code that never runs it. Such code compiles, but the generator's body never runs. Cells and
+ * answers share this check. Keeping a generator for later is no mistake, and `void` discards one on purpose.
  */
 import type ts from "@tslab/typescript-for-tslab";
+import { GeneratorFlow } from "./generator-flow";
 import type { Compiler, SourceFinding } from "./types";
 
 /** What the code around an expression does with its value. */
-type Use = "discarded" | "condition";
+type Use = "discarded" | "condition" | "operand" | "returned";
+
+const consequences = {
+  condition: "as a condition it is always true",
+  operand: "this uses the call itself instead of its result",
+  returned: "the caller gets the call itself instead of its result",
+};
 
 /** What the methods of arrays do with the results of their callbacks. */
 const callbackUses: ReadonlyMap<string, Use> = new Map([
@@ -32,15 +39,37 @@ export function findUnrunGenerators(
   const findings: SourceFinding[] = [];
   // The traversal is iterative, because a deeply nested expression would overflow the stack.
   const nodes: ts.Node[] = [file];
+  for (const node of nodes) typescript.forEachChild(node, (child) => void nodes.push(child));
+  const flow = new GeneratorFlow(typescript, checker, nodes);
   for (const node of nodes) {
     const use = uses.get(node);
-    const message = use && mistakeIn(typescript, checker, node, use);
+    const isLost = !use && typescript.isCallExpression(node) && isGenerator(checker.getTypeAtLocation(node)) && !flow.mayRun(node);
+    const message = use || isLost ? mistakeIn(typescript, checker, node, use ?? "discarded") : undefined;
     if (message !== undefined) findings.push({ from: node.getStart(file), to: node.end, message });
     if (node !== lastStatement || !typescript.isExpressionStatement(node))
-      for (const [part, partUse] of usesOfParts(typescript, node, use)) if (part && partUse) uses.set(part, partUse);
-    typescript.forEachChild(node, (child) => void nodes.push(child));
+      for (const [part, partUse] of [...usesOfParts(typescript, node, use), ...usesOfResults(typescript, checker, node)]) if (part && partUse) uses.set(part, partUse);
   }
   return findings.toSorted((left, right) => left.from - right.from);
+}
+
+/** The expressions directly inside a node that stand where only a generator's result makes sense. */
+function usesOfResults(typescript: Compiler, checker: ts.TypeChecker, node: ts.Node): readonly (readonly [ts.Node, Use])[] {
+  if (typescript.isReturnStatement(node) && node.expression) {
+    const owner = typescript.findAncestor(node, typescript.isFunctionLike) as ts.FunctionDeclaration | undefined;
+    if (!owner?.asteriskToken) return [];
+    // A declared return type may say that the caller is to get a generator.
+    const isMeant = owner.type && isGenerator(checker.getContextualType(node.expression)?.getNonNullableType());
+    return isMeant ? [] : [[node.expression, "returned"]];
+  }
+  if (typescript.isSwitchStatement(node) || typescript.isTypeOfExpression(node)) return [[node.expression, "operand"]];
+  if (!typescript.isBinaryExpression(node)) return [];
+  const operator = typescript.tokenToString(node.operatorToken.kind)!;
+  if (operator === "??") return [[node.left, "operand"]];
+  if (!/^(?:[=!]==?|[<>+]=?)$/.test(operator)) return [];
+  const sides = [node.left, node.right];
+  // Two variables may be compared to see whether they hold the same generator.
+  const holdsGenerator = (side: ts.Node): boolean => !typescript.isCallExpression(side) && isGenerator(checker.getTypeAtLocation(side).getNonNullableType());
+  return sides.every(holdsGenerator) ? [] : sides.map((side) => [side, "operand"]);
 }
 
 /** How a node uses the expressions directly inside it. `use` is what happens to the node's own value. */
@@ -74,6 +103,7 @@ function usesOfParts(
         [node.left, "discarded"],
         [node.right, use],
       ];
+    if (kind === SyntaxKind.QuestionQuestionToken) return [[node.right, use]];
     const isLogical = kind === SyntaxKind.AmpersandAmpersandToken || kind === SyntaxKind.BarBarToken;
     return isLogical
       ? [
@@ -94,21 +124,26 @@ const methodOf = (typescript: Compiler, { expression }: ts.CallExpression): stri
 
 /** What is wrong with using the expression in this way, if anything. */
 function mistakeIn(typescript: Compiler, checker: ts.TypeChecker, node: ts.Node, use: Use): string | undefined {
-  if (typescript.isIdentifier(node) && use === "condition") {
+  if (typescript.isIdentifier(node) && use !== "discarded") {
     // The declared type counts: a variable that may be undefined is rightly tested, even where it is known to be set.
     const symbol = checker.getSymbolAtLocation(node);
     if (!symbol?.valueDeclaration || !isGenerator(checker.getTypeAtLocation(symbol.valueDeclaration))) return undefined;
-    return `${node.text} is a call that has not run, so as a condition it is always true. Write yield* to get its result.`;
+    // An item of a list may be missing, whatever its type says.
+    const { initializer } = symbol.valueDeclaration as ts.VariableDeclaration;
+    if (use === "operand" && !(initializer && typescript.isCallExpression(initializer))) return undefined;
+    return `${node.text} is a call that has not run, so ${consequences[use]}. Write yield* to get its result.`;
   }
+  if (typescript.isYieldExpression(node) && node.asteriskToken && isGenerator(checker.getTypeAtLocation(node)))
+    return "The result of this yield* is another call, which is never run. Write yield* before that call too.";
   if (!typescript.isCallExpression(node)) return undefined;
   const type = checker.getTypeAtLocation(node);
-  if (!isGenerator(use === "discarded" ? type.getNonNullableType() : type)) return undefined;
+  if (!isGenerator(use === "discarded" || use === "returned" ? type.getNonNullableType() : type)) return undefined;
   if (removingMethods.includes(methodOf(typescript, node)) && isBuiltIn(checker, node)) return undefined;
   const callee = node.expression.getText().replaceAll(/\s+/g, "");
   const name = `${callee.length > 40 ? `…${callee.slice(-39)}` : callee}(…)`;
   return use === "discarded"
     ? `${name} is created but never run. Write yield* before it.`
-    : `${name} is not run, so as a condition it is always true. Write yield* before it.`;
+    : `${name} is not run, so ${consequences[use]}. Write yield* before it.`;
 }
 
 /** Whether JavaScript itself has the function that is called. */

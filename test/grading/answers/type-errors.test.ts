@@ -53,6 +53,16 @@ return 0;
     ["yield* node.sleep(isAllowed() ? 1 : 2);", "isAllowed(…) is not run"],
     ["if (ids.some((id) => isAllowed(id))) return 1;", "isAllowed(…) is not run"],
     ["const allowed = isAllowed(); if (allowed) return 1;", "allowed is a call that has not run"],
+    ["if (ids.length > 0) return pay();", "pay(…) is not run, so the caller gets the call itself"],
+    ["function* settle() { return ids.length > 0 ? isAllowed() : false; }", "isAllowed(…) is not run, so the caller"],
+    ["const known = isAllowed(); if (known !== null) return 1;", "known is a call that has not run"],
+    ["if (isAllowed() === undefined) return 1;", "isAllowed(…) is not run, so this uses the call itself"],
+    ["const paid = pay();", "pay(…) is created but never run"],
+    ["const allowed = isAllowed(); console.log({ allowed });", "isAllowed(…) is created"],
+    ["const note = (what: unknown) => `got ${what}`; note(isAllowed());", "isAllowed(…) is created"],
+    ["const calls = []; calls.push(pay()); yield* node.sleep(calls.length);", "pay(…) is created"],
+    ["const calls = ids.map((id) => pay(id));", "pay(…) is created"],
+    ["yield* node.local(() => pay());", "The result of this yield* is another call"],
   ])("is found at its line: %s", async (body, text) => {
     expect(await said(inMain(body))).toEqual([expect.stringContaining(`6: ${text}`)]);
   });
@@ -60,6 +70,12 @@ return 0;
   test("is not seen in a call that is run, kept for later or discarded on purpose", async () => {
     const body = `const later = pay(); kept.push(pay()); kept.pop(); void pay();
       let pending: Steps | undefined = pay(); if (pending) yield* pending;
+      function plain() { return pay(); } yield* plain();
+      function* prepare(): Steps<Steps> { return pay(); } yield* yield* prepare();
+      function* run(steps: any) { yield* steps; } yield* run(pay());
+      const calls = []; calls.push(pay()); yield* node.all(calls);
+      const alias = kept; alias.push(pay()); const job = { steps: pay() }; yield* job.steps;
+      if (kept[0] === later) return yield* pay();
       if (yield* isAllowed()) yield* node.all([later, ...ids.map((id) => pay(id))]);`;
     expect(await said(inMain(body))).toEqual([]);
   });

@@ -104,6 +104,7 @@ export function planOf(run: Traced, options: SpaceTimeOptions): Plan {
     label: (message) => label(message.message),
     title: options.title,
     highlight: options.highlight,
+    properties: (run.watched ?? []).map(({ name }) => name),
     notes: [...(note === undefined ? [] : [note]), ...(story.origin === "" ? [] : [story.origin])],
   };
 }

@@ -27,6 +27,8 @@ export interface Plan {
   readonly highlight: number | undefined;
   /** Remarks to print under the diagram, for example on omitted parts. */
   readonly notes: readonly string[];
+  /** The names of the properties that the run was checked against. */
+  readonly properties?: readonly string[];
 }
 
 /** A plan with its computed time scale, lanes and walls (the barriers drawn for partitions). */

@@ -1,6 +1,7 @@
 /**
  * Renders a space-time diagram as text for a terminal: one line per event, with a column (lane) for each node. An arrow
- * is drawn where a message arrives or is lost; sends are described in text.
+ * is drawn where a message arrives or is lost. A run in steps has a shorter form than one in milliseconds: it has no
+ * summary, and says when a message was sent only if that was not the step before.
  */
 import { padEnd, padStart } from "../measure";
 import { operation as formatOperation, formatCompactData, list, number, formatKindAndFields } from "../words";
@@ -18,14 +19,13 @@ interface TextLine {
    * (`atDown`).
    */
   readonly arrow?: { readonly from: number; readonly to: number; readonly ends: "head" | "lost" | "atDown" };
-  /** A symbol in one lane. */
-  readonly sign?: { readonly lane: number; readonly sign: string };
+  /** A symbol in one lane, or in all. */
+  readonly sign?: { readonly lane: number | "all"; readonly sign: string };
 }
 
 /** The `plan` has the diagram's resolved options, and the run's items to draw (`story`). */
 export function textOf(plan: Plan): string {
   const { story, nodes } = plan;
-  const { title, description } = describe(plan);
   const lines = linesOf(plan)
     .filter((line) => line.at >= plan.from && line.at <= plan.to)
     .toSorted((a, b) => a.at - b.at || a.event - b.event);
@@ -38,7 +38,9 @@ export function textOf(plan: Plan): string {
     `${padStart(times[index]!, timeWidth)}  ${renderLanes(plan, line, laneWidth)} ${line.description}`.trimEnd(),
   );
   const header = `${padStart(story.time === "ms" ? "ms" : "step", timeWidth)}  ${nodeHeaders}`.trimEnd();
-  return [`${title}. ${description}`, "", header, ...body, ...plan.notes].join("\n");
+  const heading = [plan.title, story.time === "ms" ? describe(plan).description : ""].filter(Boolean).join(". ");
+  const notes = plan.notes.filter((note) => story.time === "ms" || note !== story.origin);
+  return [...(heading === "" ? [] : [heading, ""]), header, ...body, ...notes].join("\n");
 }
 
 /** As many decimals as are needed to tell the times apart, and no more than three. */
@@ -62,7 +64,7 @@ const lifelineCharacters: { readonly [weight in Weight]: string } = {
 function renderLanes({ story, nodes }: Plan, line: TextLine, laneWidth: number): string {
   const cells = nodes.map((node) => lifelineCharacters[lineStyleAt(story, node, line.at)]);
   const characters = cells.flatMap((cell) => [cell, ...Array.from({ length: laneWidth - 1 }, () => " ")]);
-  if (line.sign) characters[line.sign.lane * laneWidth] = line.sign.sign;
+  for (const lane of nodes.keys()) if (line.sign?.lane === lane || line.sign?.lane === "all") characters[lane * laneWidth] = line.sign.sign;
   if (line.arrow) drawArrow(characters, line.arrow, laneWidth);
   return characters.join("");
 }
@@ -74,7 +76,7 @@ function drawArrow(characters: string[], { from, to, ends }: NonNullable<TextLin
     return;
   }
   const direction = end > start ? 1 : -1;
-  const lossColumn = start + direction * Math.max(2, Math.floor(Math.abs(end - start) * 0.6));
+  const lossColumn = start + direction * Math.max(3, Math.floor(Math.abs(end - start) * 0.6));
   const stop = ends === "lost" ? lossColumn : ends === "atDown" ? end : end - direction;
   for (let column = start + direction; column !== stop; column += direction)
     characters[column] = characters[column] === " " ? "─" : "┼";
@@ -93,10 +95,11 @@ function linesOf(plan: Plan): readonly TextLine[] {
   const laneOf = new Map(nodes.map((node, index) => [node, index]));
   const visibleMessages = story.messages.filter((message) => laneOf.has(message.from) && laneOf.has(message.to));
   const marks = story.marks.filter((mark) => mark.node === undefined || laneOf.has(mark.node));
+  const needsSendLine = ({ copies }: Message): boolean => story.time === "ms" || !copies.some(({ at }) => at <= plan.to);
   return [
     ...visibleMessages.flatMap((message) => message.copies.map((copy) => arrivalLine(plan, message, copy, laneOf))),
-    ...sendLines(plan, visibleMessages),
-    ...marks.map((mark) => markLine(mark, laneOf)),
+    ...sendLines(plan, visibleMessages.filter(needsSendLine)),
+    ...marks.map((mark) => (mark.kind === "violation" && story.time === "steps" ? conclusionLine(plan, mark) : markLine(mark, laneOf))),
     ...story.walls.flatMap((wall) => partitionLines(wall)),
     ...story.bars.filter((bar) => laneOf.has(bar.client)).flatMap((bar) => operationLines(bar, laneOf)),
   ];
@@ -122,7 +125,7 @@ function arrivalLine({ story }: Plan, message: Message, copy: Copy, laneOf: Read
   const parts = [
     `${message.from} → ${message.to}  ${formatKindAndFields(message.message, 60)}`,
     ...notes.filter((note) => note !== ""),
-    sentText,
+    ...(story.time === "steps" && copy.at - message.sentAt <= 1 ? [] : [sentText]),
   ];
   return {
     at: copy.at,
@@ -165,6 +168,13 @@ const markSymbols: { readonly [kind in Mark["kind"]]: string } = {
   condition: "═",
   value: "▪",
 };
+
+/** The end of a counterexample, across all lanes: the property's own sentence, or else its name. */
+function conclusionLine({ properties = [] }: Plan, { at, event, text }: Mark): TextLine {
+  const name = properties.find((property) => text.startsWith(`${property}: `));
+  const description = name === undefined ? `VIOLATION: ${text}` : text.slice(name.length + 2);
+  return { at, event, description, sign: { lane: "all", sign: markSymbols.violation } };
+}
 
 function markLine(mark: Mark, laneOf: ReadonlyMap<string, number>): TextLine {
   const { kind, at, event, node, text } = mark;

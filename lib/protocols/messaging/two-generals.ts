@@ -89,7 +89,7 @@ export const agreement: Property = always<GeneralState>("no general attacks alon
   const attacker = decided.find((state) => state.decision === "attack");
   const holder = decided.find((state) => state.decision === "hold");
   if (!attacker || !holder) return true;
-  return `${attacker.self} attacks alone: ${holder.self} heard ${holder.heard === 0 ? "nothing" : `only messenger ${holder.heard}`} and does not attack`;
+  return `${attacker.self} attacks alone: ${holder.self} heard ${holder.heard === 0 ? "nothing" : `only messenger ${holder.heard}`} and holds`;
 });
 
 /** Without this property, generals who never attack would be safe. */

@@ -34,7 +34,7 @@ test("as it is, the card holds, and the switches are its assumptions and the pro
 
 test("without a rule, it shows the shortest run that goes wrong", () => {
   const run = lastWith({ "Rule switched off": "commits only if all have voted yes" });
-  expect(run).toContain("VIOLATION: no two nodes decide differently");
+  expect(run).toContain("▲    C has committed, but P2 has aborted");
 });
 
 test("without an assumption, it shows the shortest run that goes wrong", () => {

@@ -1,0 +1,13 @@
+/** The README's example prints exactly what the README shows. */
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { transformSync } from "esbuild";
+import { expect, test } from "vitest";
+
+test("the README's program prints the text below it", { timeout: 30_000 }, () => {
+  const cwd = join(import.meta.dirname, "../..");
+  const [, program, shown] = /```ts\n([^]*?)```\s*```text\n([^]*?)```/.exec(readFileSync(join(cwd, "README.md"), "utf8"))!;
+  const { code } = transformSync(program!, { loader: "ts", format: "cjs" });
+  expect(execFileSync(process.execPath, ["-e", code], { cwd, encoding: "utf8" })).toBe(shown);
+});

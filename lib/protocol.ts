@@ -55,7 +55,7 @@ export interface Protocol<
   readonly name: string;
   /** The nodes that this configuration is for: the default of a simulation's `nodes` option. */
   readonly members?: readonly NodeId[];
-  /** Runs at the first boot (`saved` is null) and at every reboot after a crash. Returns the node's whole state. */
+  /** Runs at every boot, and returns the node's whole state. `saved` is its own copy of the last save, or null. */
   start(self: NodeId, saved: Saved | null, out: Out<Message, Timer, Saved>): State;
   /** Handles a message. Change `state` in place, and use `out` for every other effect. */
   onMessage(state: State, message: Message, from: NodeId, out: Out<Message, Timer, Saved>): void;

@@ -3,6 +3,7 @@
  * operation: a generator that tracks whether it was started, so that a forgotten or repeated `yield*` is reported.
  */
 import type { Data, Millis, NodeId, Out } from "../protocol";
+import { currentStep } from "../step/current-out";
 import type { Diagnostics } from "../step/types";
 import type { CallRequest } from "./messages";
 
@@ -130,7 +131,7 @@ export function watchingOperations<Result>(host: Host, run: () => Result): Resul
 }
 
 /**
- * Names a safety condition in a service or in sequential code, as `out.guard` does in a handler. Returns `condition`,
+ * Names a safety condition as `out.guard` does, also in a service or in sequential code. Returns `condition`,
  * or true if an experiment has switched this guard off.
  * @example
  * const stock = service({
@@ -141,7 +142,7 @@ export function watchingOperations<Result>(host: Host, run: () => Result): Resul
  * simulate({ protocol: { ann, shop: withoutGuards(stock, ["sells only what it has"]) } }).states.shop?.left; // → -1
  */
 export function guard(name: string, condition: boolean): boolean {
-  return currentContext?.host.guard?.(name, condition) ?? condition;
+  return (currentContext?.host ?? currentStep.out)?.guard?.(name, condition) ?? condition;
 }
 
 /** Reports a warning about the user code that is running now. */

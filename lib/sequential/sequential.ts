@@ -112,7 +112,7 @@ export function sequential(mainOrOptions: Options | Main): Sequential<StateField
     start(self, saved, out) {
       const [boot, data] = [(saved?.boot ?? 0) + 1, saved?.data ?? null];
       out.save({ boot, data });
-      // `thawedCopy` makes a mutable copy, and `ownFields` strips the library's bookkeeping from it.
+      // `ownFields` strips the library's bookkeeping.
       const userFields = ownFields(options.state?.(thawedCopy(data)) ?? {}) as StateFields;
       if ("running" in userFields)
         throw new RangeError("state has a field running, which sequential adds; rename yours");

@@ -5,6 +5,7 @@
 import type { Data } from "../model/data";
 import { checkPlain, frozenCopy, PlainDataError, thawedCopy } from "../model/data";
 import type { AnyProtocol, Millis, NodeId, Out } from "../protocol";
+import { currentStep } from "./current-out";
 import { handlerMonitor } from "./machine";
 import { isDiscardedData, returnedStateProblem, asyncHandlerProblem } from "./returned";
 import { HandlerError, handlerName, Misstep, Refusal } from "./types";
@@ -91,6 +92,7 @@ export class Recorder implements Out<Data, string, Data> {
     handlerMonitor.handling = 1;
     if (handlerMonitor.recorder !== this) handlerMonitor.recorder = this;
     handlerMonitor.asked = undefined;
+    currentStep.out = this;
     try {
       const state = this.dispatch(protocol, self, draft, checkMutation ? unfrozenCopyOf(input) : input, input);
       if (this.firstFailure.error !== undefined) throw this.firstFailure.error;
@@ -100,6 +102,7 @@ export class Recorder implements Out<Data, string, Data> {
       throw this.toHandlerError(error);
     } finally {
       this.running = false;
+      currentStep.out = undefined;
       handlerMonitor.handling = 0;
     }
   }
@@ -127,7 +130,7 @@ export class Recorder implements Out<Data, string, Data> {
     let state = draft;
     if (input.kind === "message") returnValue = protocol.onMessage(draft, input.message, input.from, this);
     else if (input.kind === "timer") returnValue = this.fire(protocol, draft, input.timer);
-    else state = protocol.start(self, input.saved, this);
+    else state = protocol.start(self, thawedCopy(input.saved), this);
     if (returnValue !== undefined) this.checkReturned(returnValue, draft, input);
     if (input !== original) this.checkInputUnchanged(input, original);
     if (original.kind === "start") this.checkStart(state);
@@ -171,14 +174,10 @@ export class Recorder implements Out<Data, string, Data> {
   }
 
   private checkInputUnchanged(input: Input, original: Input): void {
-    if (input.kind === "timer" || original.kind === "timer") return;
-    const [after, before] =
-      input.kind === "message" && original.kind === "message"
-        ? [input.message, original.message]
-        : [input.kind === "start" ? input.saved : null, original.kind === "start" ? original.saved : null];
-    const difference = firstDifference(before, after, input.kind === "message" ? "message" : "saved");
+    if (input.kind !== "message" || original.kind !== "message") return;
+    const difference = firstDifference(original.message, input.message, "message");
     if (difference) throw this.failure(`changed ${difference}, which it shares with other nodes: copy it first`);
-    deepFreeze(after);
+    deepFreeze(input.message);
   }
 
   private toHandlerError(error: unknown): HandlerError {
@@ -252,8 +251,9 @@ export class Recorder implements Out<Data, string, Data> {
     const minMs = Array.isArray(after) ? after[0] : undefined;
     const maxMs = Array.isArray(after) ? after[1] : undefined;
     if (typeof minMs !== "number" || typeof maxMs !== "number" || !(minMs >= 0 && minMs <= maxMs && maxMs < Infinity)) {
+      const example = typeof after === "number" && after >= 0 && after < Infinity ? `, such as [${after}, ${after}]` : "";
       throw this.failure(
-        `called setTimer(${timer}): after is ${formatDelay(after)}; it must be [min, max] in milliseconds with 0 <= min <= max`,
+        `called setTimer(${timer}): after is ${formatDelay(after)}; it must be [min, max] in milliseconds with 0 <= min <= max${example}`,
       );
     }
     this.sink.setTimer(timer, minMs, maxMs);
@@ -300,7 +300,6 @@ export class Recorder implements Out<Data, string, Data> {
 
 function unfrozenCopyOf(input: Input): Input {
   if (input.kind === "message") return { kind: "message", from: input.from, message: thawedCopy(input.message) };
-  if (input.kind === "start") return { kind: "start", saved: thawedCopy(input.saved) };
   return input;
 }
 
@@ -311,7 +310,7 @@ function reasonOf(error: unknown): string {
   if (error instanceof Refusal) return `called ${error.message}`;
   const text = error instanceof Error ? error.message : String(error);
   if (error instanceof TypeError && /read only|not extensible|Cannot delete|Cannot add/.test(text)) {
-    return `wrote to something that it shares with others (${text}): messages and saved data are frozen, so copy them first`;
+    return `wrote to something that it shares with others (${text}): messages are frozen, so copy them first`;
   }
   return `threw ${error instanceof Error ? `${error.name}: ${text}` : text}`;
 }

@@ -416,7 +416,7 @@ function makeLifecycle(
     if (input[1] === "state") return void (node.state = input[3]);
     const handler = getFunction(protocol, input[1], "the protocol");
     if (input[1] === "start")
-      return void (node.state = handler.call(protocol, input[2], deepFreeze(parse(input[3])), out));
+      return void (node.state = handler.call(protocol, input[2], parse(input[3]), out));
     const returned =
       input[1] === "onTimer"
         ? handler.call(protocol, state, input[2], out)
@@ -461,7 +461,7 @@ function makeAccounting(
     }
     if (error instanceof Fault) return error.fault === "" ? error.message : `failed: ${error.message}`;
     const isFrozen = /read.only|not extensible|(?:Cannot|Unable to) (?:delete|add)/.test(formatError(error));
-    return `failed with ${formatError(error)}${isFrozen ? "; messages and saved data are frozen, so copy them first" : ""}`;
+    return `failed with ${formatError(error)}${isFrozen ? "; messages are frozen, so copy them first" : ""}`;
   };
   /** Charges a handler call, and the characters of its effects, to the node's budget. Throws if that is exceeded. */
   const charge = (node: NodeInstance, characters: number): void => {

@@ -18,7 +18,7 @@
  * members are fixed; nothing is ever forgotten, so that a node that restarts learns the log from its beginning;
  * reads go through the log; a client's name is its session.
  */
-import { canonical, ownField, sameData } from "../../model/data";
+import { frozenCopy, canonical, ownField, sameData } from "../../model/data";
 import { always, canAlwaysReach, sometimes } from "../../protocol";
 import type { Data, NodeId, NodeView, Out as Recorder, Property, Protocol, World } from "../../protocol";
 import { majority } from "../../structures/quorum";
@@ -315,7 +315,7 @@ export function start(self: NodeId, saved: MultiPaxosSaved | null, out: Out, con
     role: isFirstLeader ? "leader" : "follower",
     leader: firstLeader,
     promised: saved?.promised ?? firstBallot,
-    accepted: { ...saved?.accepted },
+    accepted: { ...frozenCopy(saved?.accepted ?? {}) },
     ballot: round > 0 ? { round, proposer: self } : null,
     promises: {},
     proposed: {},

@@ -8,6 +8,7 @@
  *
  * This file passes events on and has no rule of its own, so the player's *Show code* view leaves it out of a step.
  */
+import { frozenCopy } from "../../model/data";
 import type { Data, Millis, NodeId, NodeView, Out, Protocol } from "../../protocol";
 import { entriesFrom, lastIndex } from "../../structures/log";
 import type { ChunkedLog } from "../../structures/log";
@@ -327,7 +328,8 @@ function build({ driftPpmMax, ...settings }: ConfigOf<typeof options>, rules: Ra
     members: config.members,
     start(self, saved, out) {
       detectPatches();
-      const state = start(self, saved, config.members, config.reads === "lease" ? out.localTime : 0);
+      // Later saves share a frozen log and snapshot, and need not copy them.
+      const state = start(self, frozenCopy(saved), config.members, config.reads === "lease" ? out.localTime : 0);
       freezeLog(state.log);
       if (state.log.chunks.some((chunk) => chunk.some(changesMembers))) serverOf(state, out, config).findMembers();
       boot(serverFor(state, out, config), saved === null ? config.firstLeader : null);

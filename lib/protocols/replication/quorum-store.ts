@@ -427,7 +427,6 @@ function replicaOf(role: "replica" | "stand-in", config: QuorumConfig): QuorumRe
   return {
     name: `quorum store ${role}`,
     start(_self, saved, out) {
-      // Saved data is frozen, so the hints are copied before they change.
       const disk = saved !== null && "held" in saved ? saved : { held: null, hints: {} };
       const state: QuorumReplicaState = { role, held: disk.held, hints: { ...disk.hints } };
       handOver(state, out, config);

@@ -90,7 +90,6 @@ function build({ orders, retryMs }: ConfigOf<typeof options>, rules: OutboxRules
     name: "outbox",
     members: [producer, consumer],
     start(self, saved, out) {
-      // Saved data is frozen: the state is a copy of it.
       if (self === consumer) return saved === null ? { role: "consumer", seen: {}, parcels: 0 } : { ...saved };
       const state: OutboxState = saved === null ? { role: "producer", placed: [], outbox: [] } : { ...saved };
       if (state.role === "producer" && state.placed.length < orders) out.setTimer("place", [1, 2 * retryMs]);

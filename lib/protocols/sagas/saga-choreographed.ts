@@ -140,7 +140,6 @@ function enqueue(state: ChoreographyState, order: string, event: SagaEvent["kind
 function react(state: ChoreographyState, event: SagaEvent, from: NodeId, out: ChoreographyOut, config: Config): void {
   const { order } = event;
   const status = ownField(state.books.deeds, order);
-  // Saved data is frozen: change a copy.
   state.books = { left: state.books.left, deeds: { ...state.books.deeds } };
   if (event.kind === "StepFailed") {
     config.rules.compensate(state.books, order, config.takes[state.step]);

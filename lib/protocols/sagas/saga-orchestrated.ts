@@ -217,7 +217,6 @@ function serve(
   if (message.kind === "Stands") return;
   const { order } = message;
   const takes = config.takes[state.step];
-  // The books that were saved are frozen: change a copy.
   state.books = { left: state.books.left, deeds: { ...state.books.deeds } };
   const deed =
     message.kind === "Undo"

@@ -6,6 +6,7 @@ import { checkHandlers } from "../../options/protocols";
 import { weakenings } from "../../options/remarks";
 import type { AnyProtocol, Data, Out } from "../../protocol";
 import { Refusal } from "../../step";
+import { currentStep } from "../../step/current-out";
 
 type AnyOut = Out<Data, string, Data>;
 
@@ -32,13 +33,16 @@ export function withoutGuards<GuardedProtocol extends AnyProtocol>(
     }
     return namesGuard(names, guard);
   };
-  const wrapOut = (out: AnyOut): AnyOut =>
-    Object.create(out, {
+  const wrapOut = (out: AnyOut): AnyOut => {
+ const wrapped = Object.create(out, {
       guard: { value: (name: string, condition: boolean) => out.guard(name, isKnockedOut(name) || condition) },
       save: { value: (saved: Data) => void (isKnockedOut("save") || out.save(saved)) },
       send: { value: (to: string, message: Data) => out.send(to, message) },
       localTime: { get: () => out.localTime },
     }) as AnyOut;
+ currentStep.out &&= wrapped;
+ return wrapped;
+};
   const { onTimer } = protocol;
   const weakenedProtocol: GuardedProtocol = {
     ...protocol,

@@ -4,7 +4,7 @@
  * generators. After a search, steps are repeated as the simulator would run them, and a different result causes a
  * warning (a remark).
  */
-import { cloneDraft } from "../../model/data";
+import { cloneDraft, thawedCopy } from "../../model/data";
 import type { Data } from "../../model/data";
 import { isDeeplyFrozen } from "../../model/deeply-frozen";
 import { ownFields } from "../../model/own-fields";
@@ -40,21 +40,35 @@ export function aliasesIn(value: Data, path = "state", seen = new Map<object, st
     );
 }
 
+/** The paths of the frozen objects in a state, which are mostly messages that it keeps, or parts of them. */
+function frozenPartsOf(value: Data, path = "state"): readonly string[] {
+  if (typeof value !== "object" || value === null) return [];
+  if (Object.isFrozen(value)) return [path];
+  return Object.entries(value).flatMap(([key, item]) =>
+    frozenPartsOf(item, Array.isArray(value) ? `${path}[${key}]` : `${path}.${key}`),
+  );
+}
+
 export const aliasAdvice = (aliases: readonly string[]): string =>
   `${aliases.slice(0, 3).join(", and also ")} are one object, which the checker treats as two. ` +
   "Store it once, and refer to it by a key or an index";
 
-/** Limits on handler calls per node: for following aliased objects, and for replaying sampled sequences of steps. */
+/** Limits on handler calls per node: for following aliases and frozen parts, and for replaying sampled paths. */
 const maxAliasRuns = 200_000;
+const maxFrozenRuns = 1000;
 const maxSampleRuns = 400;
 
 /** The hidden-state check for one node. */
 export class HiddenState {
   /** The states with aliases that handlers produced, one for each distinct state and pattern of aliasing. */
   private readonly aliasedStates = new Map<string, readonly [number: number, state: Data]>();
+  /** The same for states with frozen parts. */
+  private readonly frozenStates = new Map<string, readonly [number: number, state: Data]>();
 
   /** Called with each state that a handler produces. */
   add(stateId: number, state: Data): void {
+    const frozenParts = this.frozenStates.size < maxFrozenRuns ? frozenPartsOf(ownFields(state)) : [];
+    if (frozenParts.length > 0) this.frozenStates.set(`${stateId} ${frozenParts.join()}`, [stateId, state]);
     if (!hasAlias(state)) return;
     const key = `${stateId} ${aliasesIn(state).join()}`;
     if (!this.aliasedStates.has(key)) this.aliasedStates.set(key, [stateId, state]);
@@ -65,14 +79,32 @@ export class HiddenState {
    * @param steps all of the node's steps, in the order in which the search found them
    */
   remarkOn(steps: readonly LocalStep[]): string | undefined {
-    return this.followAliases(steps) ?? replaySampledPaths(steps);
+    return this.followAliases(steps) ?? this.followFrozenParts(steps) ?? replaySampledPaths(steps);
+  }
+
+  /** Repeats the steps from states with frozen parts, which a handler can change only in the checker's copy. */
+  private followFrozenParts(steps: readonly LocalStep[]): string | undefined {
+    if (this.frozenStates.size === 0) return undefined;
+    const stepsFrom = groupByState(steps);
+    let runs = 0;
+    for (const [stateId, state] of this.frozenStates.values()) {
+      for (const step of stepsFrom.get(stateId) ?? []) {
+        if (++runs > maxFrozenRuns) return undefined;
+        const next = step.repeat(cloneDraft(state));
+        if (next !== undefined) this.add(step.after, next);
+        else if (step.repeat(thawedCopy(state)) !== undefined) {
+          const parts = frozenPartsOf(ownFields(state)).slice(0, 3).join(", ");
+          return `${describeMismatch(step)} There a stored message is frozen (${parts}). Store a copy, if you change it later.`;
+        }
+      }
+    }
+    return undefined;
   }
 
   /** Repeats the steps from each aliased state with its aliases intact, and returns a warning if one differs. */
   private followAliases(steps: readonly LocalStep[]): string | undefined {
     if (this.aliasedStates.size === 0) return undefined;
-    const stepsFrom = new Map<number, LocalStep[]>();
-    for (const step of steps) if (!stepsFrom.get(step.before)?.push(step)) stepsFrom.set(step.before, [step]);
+    const stepsFrom = groupByState(steps);
     let runs = 0;
     // The loop also visits the entries that it adds.
     for (const [stateId, state] of this.aliasedStates.values()) {
@@ -86,6 +118,12 @@ export class HiddenState {
     }
     return undefined;
   }
+}
+
+function groupByState(steps: readonly LocalStep[]): ReadonlyMap<number, readonly LocalStep[]> {
+  const stepsFrom = new Map<number, LocalStep[]>();
+  for (const step of steps) if (!stepsFrom.get(step.before)?.push(step)) stepsFrom.set(step.before, [step]);
+  return stepsFrom;
 }
 
 const describeMismatch = ({ input }: LocalStep): string =>

@@ -18,7 +18,7 @@ import { simulate } from "../sim/simulate";
 import type { Run } from "../sim/simulate";
 import { kindOf } from "../step";
 import { stepAgain } from "../trace/replay";
-import { checkMeasure, namedValues, withFields } from "./measure";
+import { checkMeasure, isAccepted, namedValues, withFields } from "./measure";
 import type { StatesMeasure } from "./measure";
 
 /** The options of `crashEverywhere`. */
@@ -139,13 +139,6 @@ function changesLater(run: Run, resultOf: (run: Run) => Data): boolean {
   const limits = { untilMs: Number.MAX_SAFE_INTEGER, maxEvents: run.events + extraEvents };
   const longerRun: Run = simulate({ ...run.options, ...limits, trace: false, onFailure: "report" });
   return longerRun.failure !== undefined || !sameData(resultOf(longerRun), resultOf(run));
-}
-
-/** Interprets the result of an `expected` function. A string describes a problem, so it counts as false. */
-function isAccepted(result: unknown): boolean {
-  if (result instanceof Promise)
-    throw new RangeError("expected returned a promise; it must return true or false at once");
-  return typeof result !== "string" && Boolean(result);
 }
 
 function tabulateCrashes<Value extends Data>(

@@ -35,10 +35,19 @@ const endingsOptions = {
 /** The options of `endings`. */
 export interface EndingsOptions extends OptionsOf<typeof endingsOptions> {}
 
+/** A final result, with a shortest run to it. */
+interface Ending<Value extends Data> {
+  /** Undefined if the result cannot be read, because its node is down for good. */
+  readonly value: Value | undefined;
+  readonly run: Traced;
+}
+
 /** The result of `endings`, shown as a sentence that lists the final results. */
 export interface Endings<Value extends Data = Data> extends Drawing {
   /** Every final result, sorted. Null stands for a result that cannot be read, because its node is down for good. */
   readonly values: readonly Value[];
+  /** The same results with their runs. Here a result that cannot be read is undefined, and so differs from null. */
+  readonly possible: readonly Ending<Value>[];
   /** The bounds in plain words, including those that come from defaults. */
   readonly bounds: string;
   /** Warnings, with advice, that the results may prove little: for example, no fault happened. */
@@ -94,11 +103,11 @@ export function endings<System extends Nodes, Value extends Data>(
       `the system has more than ${count(exploration.distinct, "state")}, or never stops: give it less work, or raise states`,
     );
   };
-  const valuesByText = new Map<string, Value>();
+  const valuesByText = new Map<string, Value | undefined>();
   const recordResult = (world: World): string => {
-    const value = measureWorld(world, measure as StatesMeasure<Nodes>) as Value;
-    const text = canonical(value, "the measure");
-    if (!valuesByText.has(text)) valuesByText.set(text, frozenCopy(value));
+    const value = measureWorld(world, measure as StatesMeasure<Nodes>) as Value | typeof unreadable;
+    const text = value === unreadable ? "none" : canonical(value, "the measure");
+    if (!valuesByText.has(text)) valuesByText.set(text, value === unreadable ? undefined : frozenCopy(value));
     return text;
   };
   const { remarks, bounds: allBounds } = search([
@@ -116,18 +125,21 @@ export function endings<System extends Nodes, Value extends Data>(
     for (const [index, { run }] of search(goals).verdicts.entries())
       if (run) runs.set(batch[index]!, withoutViolation(run));
   }
-  const values = [...runs.keys()].map((text) => valuesByText.get(text)!).toSorted(compareValues);
+  const possible = [...runs]
+    .map(([text, run]) => ({ value: valuesByText.get(text), run }))
+    .toSorted((left, right) => compareValues(left.value ?? null, right.value ?? null));
   const allRemarks = [...remarks, ...remarksOnPass({ judges: { "The function measure": measure } })];
-  return createEndings(values, runs, formatBounds(bounds, network, firings), allRemarks, allBounds!);
+  return createEndings(possible, formatBounds(bounds, network, firings), allRemarks, allBounds!);
 }
 
 function createEndings<Value extends Data>(
-  values: readonly Value[],
-  runsByCanonicalValue: ReadonlyMap<string, Traced>,
+  possible: readonly Ending<Value>[],
   boundsText: string,
   remarks: readonly string[],
   bounds: string,
 ): Endings<Value> {
+  const values = [...new Set(possible.map(({ value }) => value ?? null))] as Value[];
+  const runsByCanonicalValue = new Map(possible.map(({ value, run }) => [canonical(value ?? null), run]));
   const runTo = (value: Value): Traced => {
     const run = runsByCanonicalValue.get(canonical(value));
     if (run) return run;
@@ -139,7 +151,7 @@ function createEndings<Value extends Data>(
       () => ({}),
       () => text,
     ),
-    { values, remarks, bounds, runTo },
+    { values, possible, remarks, bounds, runTo },
   );
 }
 
@@ -157,13 +169,15 @@ function resolveFaultBounds(system: Nodes, faults: FaultBounds): FaultBounds {
   };
 }
 
-/** Applies the measure to the nodes' states. Returns null if the measure throws while a node is down. */
-function measureWorld(world: World, measure: StatesMeasure<Nodes>): Data {
+const unreadable = Symbol("unreadable");
+
+/** Applies the measure to the nodes' states. Returns `unreadable` if the measure throws while a node is down. */
+function measureWorld(world: World, measure: StatesMeasure<Nodes>): Data | typeof unreadable {
   const states = Object.fromEntries(world.nodes.map((node) => [node, world.state(node)]));
   try {
     return measure(states);
   } catch (error) {
-    if (Object.values(states).includes(null)) return null;
+    if (Object.values(states).includes(null)) return unreadable;
     throw error;
   }
 }
@@ -180,7 +194,7 @@ function compareValues(left: Data, right: Data): number {
 }
 
 /** Describes the limits of the search: `at most 1 crash, ordered links`. */
-function formatBounds(faults: FaultBounds, network: string, maxTimeouts: number): string {
+function formatBounds(faults: FaultBounds, network: string, firings: number): string {
   const { crashes = 0, lostSaves = 0, drops = 0, duplicates = 0 } = faults;
   const boundTexts = (bound: Bound, noun: string): readonly string[] =>
     (typeof bound === "number" ? [["", bound] as const] : Object.entries(bound))
@@ -191,7 +205,7 @@ function formatBounds(faults: FaultBounds, network: string, maxTimeouts: number)
     ...boundTexts(lostSaves, "lost disk"),
     ...boundTexts(drops, "lost message"),
     ...boundTexts(duplicates, "duplicate"),
-    ...(maxTimeouts === Infinity ? [] : [count(maxTimeouts, "timeout")]),
+    ...(firings === Infinity ? [] : [count(firings, "timer firing")]),
   ];
   return `${parts.length === 0 ? "no faults" : `at most ${list(parts)}`}, ${network} links`;
 }

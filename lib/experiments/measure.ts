@@ -25,3 +25,10 @@ export function namedValues(value: Data): { readonly [name: string]: Data } {
 export function withFields<Fields extends object>(drawing: Drawing, fields: Fields): Drawing & Fields {
   return Object.freeze(Object.assign(Object.create(drawing) as Drawing, fields));
 }
+
+/** Interprets the result of an `expected` function. A string describes a problem, so it counts as false. */
+export function isAccepted(result: unknown): boolean {
+  if (result instanceof Promise)
+    throw new RangeError("expected returned a promise; it must return true or false at once");
+  return typeof result !== "string" && Boolean(result);
+}

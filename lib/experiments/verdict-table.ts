@@ -5,11 +5,13 @@ import { annotatedTable } from "../draw/table";
 import { TableVerdict, verdict } from "../draw/verdict";
 import { count, formatCompactData } from "../draw/words";
 import { sameData } from "../model/data";
+import { noProperty } from "../options/empty-pass";
 import { OptionError } from "../options/errors";
 import { remarkLine } from "../options/remarks";
 import { option, readOptions, unchecked } from "../options/table";
 import type { TableFor } from "../options/table";
 import type { Data } from "../protocol";
+import { noInvariantRemark } from "../seeds/remarks";
 import type { SeedsReport } from "../seeds/report";
 import type { Traced } from "../trace/replay";
 import type {
@@ -24,15 +26,15 @@ import { describeCoverage, PrintedRun } from "../verify/explore/exploration";
 import { counted } from "../verify/explore/limits";
 import type { Crashes } from "./crash-everywhere";
 import type { Endings } from "./endings";
-import { namedValues } from "./measure";
+import { isAccepted, namedValues } from "./measure";
 
 /** The options of `verdictTable`. */
 export interface VerdictTableOptions<Value extends Data = Data> {
   /** What was checked, above the table. */
   readonly caption?: string;
-  /** The claim in words, for `crashEverywhere` and `checkSeeds`, whose results do not name it. */
+  /** The claim in words, for `endings`, `crashEverywhere` and `checkSeeds`, whose results do not name it. */
   readonly claim?: string;
-  /** For `endings`: the right results, or a test for them. Without it, no ending is marked right or wrong. */
+  /** For `endings` and `crashEverywhere`: the right results, or a test for them. Without it, no ending is judged. */
   readonly expected?: readonly Value[] | ((value: Value) => boolean);
   /** The options for drawing a run, as for `spaceTime`. */
   readonly drawn?: SpaceTimeOptions;
@@ -74,7 +76,13 @@ interface Findings {
   readonly rows: readonly Finding[];
   readonly notes: readonly string[];
   readonly fold?: string;
+  /** The verdict on all rows together, which stands above them. */
+  readonly overall?: string;
+  /** Which of the options `claim` and `expected` apply to this kind of result. Default: neither. */
+  readonly uses?: readonly (keyof typeof checkersByOption)[];
 }
+
+const checkersByOption = { claim: "endings, crashEverywhere and checkSeeds", expected: "endings and crashEverywhere" };
 
 /**
  * Draws what holds and what breaks, and within which bounds. It takes a result of `explore`, `checkContract` (or its
@@ -91,11 +99,19 @@ export function verdictTable<Value extends Data = Data, Expected extends Data = 
   options: VerdictTableOptions<Expected> = {},
 ): Drawing {
   readOptions(verdictTableOptions, options);
-  const { caption, drawn = {} } = options;
-  const { head, rows, notes, fold } = findingsOf(
-    result as CheckerResult<Data>,
-    options as unknown as VerdictTableOptions,
-  );
+  const { drawn = {} } = options;
+  const {
+    head,
+    rows,
+    notes,
+    fold,
+    overall,
+    uses = [],
+  } = findingsOf(result as CheckerResult<Data>, options as unknown as VerdictTableOptions);
+  const caption = [options.caption, overall].filter(Boolean).join(" · ");
+  const unusedOptions = (["claim", "expected"] as const)
+    .filter((name) => options[name] !== undefined && !uses.includes(name))
+    .map((name) => remarkLine(`The option ${name} was not checked. It is for results of ${checkersByOption[name]}.`));
   const cellOf = ({ holds, text, run, isNeutral }: Finding): TableVerdict =>
     holds === undefined
       ? new UnmarkedVerdict(false, { text: isNeutral ? text : `? ${text}`, run, drawn })
@@ -103,8 +119,12 @@ export function verdictTable<Value extends Data = Data, Expected extends Data = 
   const failures = rows.filter(({ holds, run }) => holds === false && run instanceof PrintedRun);
   return annotatedTable(
     rows.map((row) => ({ subject: row.subject, result: cellOf(row) })),
-    { columns: [{ name: "subject", title: head }, "result"], ...(caption === undefined ? {} : { caption }) },
-    { notes, fold, steps: failures.map(({ subject, run }) => ({ subject, text: (run as PrintedRun).toString() })) },
+    { columns: [{ name: "subject", title: head }, "result"], ...(caption === "" ? {} : { caption }) },
+    {
+      notes: [...notes, ...unusedOptions],
+      fold,
+      steps: failures.map(({ subject, run }) => ({ subject, text: (run as PrintedRun).toString() })),
+    },
   );
 }
 
@@ -136,6 +156,8 @@ function findingsOf(result: CheckerResult<Data>, options: VerdictTableOptions): 
   throw new OptionError("result", result, `a result of ${checkers}`);
 }
 
+const nothingChecked = "no property that could break was checked";
+
 /** The part of a failure's sentence that follows the property's name, with its colon. */
 const detailOf = (property: string, sentence: string): string =>
   sentence.startsWith(`${property}: `) ? sentence.slice(property.length) : "";
@@ -150,23 +172,45 @@ function findingOf({ property: subject, kind, outcome, text, run, instead }: Ver
   return { subject, holds: false, text: what, run };
 }
 
-/** A search stops at its first failure, so the properties that it had not decided by then get no row. */
-function rowsOf({ verdicts, failure, violation }: Exploration): readonly Finding[] {
-  const decided = failure || violation ? verdicts.filter(({ outcome }) => outcome !== "unknown") : verdicts;
+/** If a search stops at its first failure, the properties that it had not decided by then get no row. */
+function rowsOf({ verdicts, failure, stoppedBy }: Exploration): readonly Finding[] {
+  const decided =
+    failure || stoppedBy === "violation" ? verdicts.filter(({ outcome }) => outcome !== "unknown") : verdicts;
   const failed = failure && {
     subject: "no handler fails",
     holds: false,
     text: failure.error.message,
     run: failure.run,
   };
+  if (!failed && verdicts.length === 0) return [{ subject: "none", holds: undefined, text: nothingChecked }];
   return [...(failed ? [failed] : []), ...decided.map(findingOf)];
 }
 
-function notesOn(exploration: Exploration): readonly string[] {
-  const { bounds, stoppedBy, remarks, advice } = exploration;
+const notesOn = (exploration: Exploration): readonly string[] => [...boundsOf(exploration), ...caveatsOn(exploration)];
+
+function boundsOf({ bounds, leftOut }: Exploration): readonly string[] {
+  if (bounds !== undefined) return [bounds];
+  return leftOut > 0 ? ["Bounds: the condition `within` leaves out some runs."] : [];
+}
+
+/** A search under the name of its row. */
+type NamedSearch = Pick<RemovedPart, "name" | "exploration">;
+
+/** The notes on several searches, each stated once. A note that only some have begins with their names. */
+function mergedNotes(searches: readonly NamedSearch[], notesOf: typeof notesOn): readonly string[] {
+  const namesByNote = new Map<string, readonly string[]>();
+  for (const { name, exploration } of searches)
+    for (const note of new Set(notesOf(exploration))) namesByNote.set(note, [...(namesByNote.get(note) ?? []), name]);
+  return [...namesByNote].map(([note, names]) =>
+    names.length === searches.length ? note : `${names.join("; ")}: ${note}`,
+  );
+}
+
+/** Why a search may prove less than its bounds say. */
+function caveatsOn(exploration: Exploration): readonly string[] {
+  const { stoppedBy, remarks, advice } = exploration;
   const isCutShort = stoppedBy !== undefined && stoppedBy !== "violation";
   return [
-    ...(bounds === undefined ? [] : [bounds]),
     ...(isCutShort ? [`The search ${describeCoverage(exploration)}.`] : []),
     ...(advice === undefined ? [] : [advice]),
     ...remarks.map(remarkLine),
@@ -190,6 +234,7 @@ function failureText({ subject, text }: Finding, isBrief: boolean): string {
 function summarise(subject: string, exploration: Exploration, isBrief = false): Finding {
   const failed = rowsOf(exploration).find(({ holds }) => holds === false);
   if (failed) return { ...failed, subject, text: failureText(failed, isBrief) };
+  if (exploration.verdicts.length === 0) return { subject, holds: undefined, text: nothingChecked };
   const states = counted(exploration.distinct, "state");
   if (exploration.holds) return { subject, holds: true, text: `nothing breaks in all ${states}` };
   return { subject, holds: undefined, text: `undecided after ${states}` };
@@ -198,44 +243,54 @@ function summarise(subject: string, exploration: Exploration, isBrief = false): 
 function ofParts(parts: readonly RemovedPart[]): Findings {
   const withBounds = parts.filter(({ hasOwnBounds }) => hasOwnBounds);
   const markOf = (part: RemovedPart): string => (part.hasOwnBounds ? ` (${withBounds.indexOf(part) + 1})` : "");
+  const boundsWithPart = ({ exploration }: RemovedPart): string => exploration.bounds!.replace(/ Switched off: .*/, "");
+  // A failure needs no bounds to be true, but a pass does.
+  const passing = parts.filter(({ hasOwnBounds, exploration }) => !hasOwnBounds && exploration.holds);
   return {
     head: "without",
     rows: parts.map((part) => summarise(`${part.name}${markOf(part)}`, part.exploration, true)),
-    notes: withBounds.map(
-      (part) => `${markOf(part).trim()} ${part.exploration.bounds!.replace(/ Switched off: .*/, "")}`,
-    ),
+    notes: [
+      ...new Set(passing.map(boundsWithPart)),
+      ...withBounds.map((part) => `${markOf(part).trim()} ${boundsWithPart(part)}`),
+      ...mergedNotes(parts, caveatsOn),
+    ],
     fold: "What each part is for",
   };
 }
 
 /** A row for each variant. Bounds that all variants share are stated once. */
 function ofComparison(searches: Readonly<Record<string, Exploration>>): Findings {
-  const variants = Object.entries(searches).map(([name, search]) => ({ name, search, notes: notesOn(search) }));
-  const shared = variants[0]!.notes.filter((note) => variants.every(({ notes }) => notes.includes(note)));
-  const own = variants.flatMap(({ name, notes }) =>
-    notes.filter((note) => !shared.includes(note)).map((note) => `${name}: ${note}`),
-  );
+  const variants = Object.entries(searches).map(([name, exploration]) => ({ name, exploration }));
   return {
     head: "with",
-    rows: variants.map(({ name, search }) => summarise(name, search, true)),
-    notes: [...shared, ...own],
+    rows: variants.map(({ name, exploration }) => summarise(name, exploration, true)),
+    notes: mergedNotes(variants, notesOn),
   };
 }
 
-const ofCard = ({ own, switchedOff }: ContractReport): Findings => ({
-  head: "conditions",
-  rows: [
-    summarise("as the card assumes", own),
-    ...switchedOff.map(({ text, exploration }) => summarise(text, exploration)),
-  ],
-  notes: notesOn(own),
-});
+function ofCard({ own, switchedOff }: ContractReport): Findings {
+  const searches = [
+    { name: "as the card assumes", exploration: own },
+    ...switchedOff.map(({ text, exploration }) => ({ name: text, exploration })),
+  ];
+  return {
+    head: "conditions",
+    rows: searches.map(({ name, exploration }) => summarise(name, exploration)),
+    notes: mergedNotes(searches, notesOn),
+  };
+}
 
-const ofKnockOut = ({ intact, without }: KnockOutReport): Findings => ({
-  head: "without",
-  rows: [summarise("nothing", intact), ...without.map(({ guard, exploration }) => summarise(guard, exploration))],
-  notes: notesOn(intact),
-});
+function ofKnockOut({ intact, without }: KnockOutReport): Findings {
+  const searches = [
+    { name: "nothing", exploration: intact },
+    ...without.map(({ guard, exploration }) => ({ name: guard, exploration })),
+  ];
+  return {
+    head: "without",
+    rows: searches.map(({ name, exploration }) => summarise(name, exploration)),
+    notes: [...boundsOf(intact), ...mergedNotes(searches, caveatsOn)],
+  };
+}
 
 function ofSeeds(report: SeedsReport, { claim }: VerdictTableOptions): Findings {
   const { total, failing, smallest, fewestFaults, neverHeld, notJudged, remarks } = report;
@@ -246,17 +301,21 @@ function ofSeeds(report: SeedsReport, { claim }: VerdictTableOptions): Findings 
     const isCheck = property === "check";
     const detail = isCheck ? `: ${sentence}` : detailOf(property, sentence);
     return {
-      subject: isCheck ? (claim ?? "the check") : property,
+      subject: claim ?? (isCheck ? "the check" : property),
       holds: false,
-      text: `breaks in ${failures.length} of ${runs}, first with seed ${seed}${detail}`,
+      text: `breaks ${isCheck || (claim ?? property) === property ? "" : `“${property}” `}in ${failures.length} of ${runs}, first with seed ${seed}${detail}`,
       run: isCheck ? fewestFaults : smallest?.property === property ? smallest : undefined,
     };
   });
-  const undecided = (text: string) => (subject: string) => ({ subject, holds: undefined, text });
+  const undecided = (text: string) => (name: string) => ({ subject: name, holds: undefined, text });
+  const subject = claim ?? "no run fails";
+  const couldFail = !remarks.includes(noProperty) && !remarks.includes(noInvariantRemark);
+  const passed = couldFail ? { subject, holds: true, text: `holds in ${runs}` } : undecided(nothingChecked)(subject);
   return {
     head: "claim",
+    uses: ["claim"],
     rows: [
-      ...(broken.length > 0 ? broken : [{ subject: claim ?? "no run fails", holds: true, text: `holds in ${runs}` }]),
+      ...(broken.length > 0 ? broken : [passed]),
       ...neverHeld.map(undecided("not reached in these runs")),
       ...notJudged.map(undecided("random runs cannot judge this")),
     ],
@@ -264,26 +323,50 @@ function ofSeeds(report: SeedsReport, { claim }: VerdictTableOptions): Findings 
   };
 }
 
-function valueText(value: Data): string {
-  if (value === null) return "none: a node stays down";
+function valueText(value: Data | undefined): string {
+  if (value === undefined) return "none: a node stays down";
+  if (value === null) return "null";
   const fields = Object.entries(namedValues(value));
-  if (fields[0]?.[1] === value) return formatCompactData(value, 120);
+  if (fields.length === 0 || fields[0]![1] === value) return formatCompactData(value, 120);
   return fields.map(([name, field]) => `${name}: ${formatCompactData(field, 120)}`).join("; ");
 }
 
-function ofEndings(endings: Endings, { expected }: VerdictTableOptions): Findings {
-  const rows = endings.values.map((value): Finding => {
-    const row = { subject: valueText(value), run: endings.runTo(value) };
-    if (expected === undefined) return { ...row, holds: undefined, text: "can happen", isNeutral: true };
-    // As in a property, a sentence says what is wrong. Null stands for a result that could not be read.
-    const answer: unknown =
-      typeof expected === "function" ? value !== null && expected(value) : expected.some((one) => sameData(one, value));
-    const holds = typeof answer !== "string" && Boolean(answer);
-    return { ...row, holds, text: holds ? "right" : "wrong" };
-  });
-  const never = { subject: "no final result", holds: undefined, text: "the result changes for ever" };
+/** Whether a result is expected. One that could not be read never is. As in a property, a sentence says what is wrong. */
+function judgeValue(
+  value: Data | undefined,
+  expected: NonNullable<VerdictTableOptions["expected"]>,
+): Pick<Finding, "holds" | "text"> {
+  const answer: unknown =
+    value !== undefined &&
+    (typeof expected === "function" ? expected(value) : expected.some((one) => sameData(one, value)));
+  if (isAccepted(answer)) return { holds: true, text: "right" };
+  return { holds: false, text: typeof answer === "string" && answer !== "" ? `wrong: ${answer}` : "wrong" };
+}
+
+function verdictOnEndings(rows: readonly Finding[], { claim, expected }: VerdictTableOptions): string {
+  const line = (mark: string, text: string): string => `${claim === undefined ? "" : `${claim}: `}${mark} ${text}`;
+  if (expected === undefined) return claim === undefined ? "" : line("?", "not checked without the option expected");
+  if (rows.length === 0) return line("?", "there is no ending to judge");
+  const wrongCount = rows.filter(({ holds }) => !holds).length;
+  if (wrongCount === 0) return line("✓", "every ending is right");
+  if (wrongCount === rows.length) return line("✗", "every ending is wrong");
+  return line("✗", `${wrongCount} of ${rows.length} endings ${wrongCount === 1 ? "is" : "are"} wrong`);
+}
+
+function ofEndings(endings: Endings, options: VerdictTableOptions): Findings {
+  const { expected } = options;
+  const rows = endings.possible.map(({ value, run }): Finding => ({
+    subject: valueText(value),
+    run,
+    ...(expected === undefined
+      ? { holds: undefined, text: "can happen", isNeutral: true }
+      : judgeValue(value, expected)),
+  }));
+  const never = { subject: "none", holds: undefined, text: "no run comes to a final result within the bounds" };
   return {
-    head: "every run ends with",
+    head: "possible endings",
+    overall: verdictOnEndings(rows, options),
+    uses: ["claim", "expected"],
     rows: rows.length > 0 ? rows : [never],
     notes: [endings.bounds, ...endings.remarks.map(remarkLine)],
   };
@@ -291,14 +374,20 @@ function ofEndings(endings: Endings, { expected }: VerdictTableOptions): Finding
 
 function ofCrashes(
   { runs, bounds, remarks }: Pick<Crashes<Data, {}>, "runs" | "bounds" | "remarks">,
-  options: VerdictTableOptions,
+  { claim: subject = "the result is right", expected }: VerdictTableOptions,
 ): Findings {
-  const subject = options.claim ?? "the result is right";
-  const wrong = runs.filter(({ isRight }) => !isRight);
+  const wrong = runs.filter(
+    ({ isRight, value }) => !(expected === undefined ? isRight : judgeValue(value, expected).holds),
+  );
   const rows = [...new Set(wrong.map(({ after }) => after))].map((call): Finding => {
     const { value, run } = wrong.find(({ after }) => after === call)!;
     return { subject, holds: false, text: `breaks with a crash after ${call}, and ends with ${valueText(value)}`, run };
   });
   const held = { subject, holds: true, text: `holds at ${count(runs.length, "crash point")}` };
-  return { head: "claim", rows: rows.length > 0 ? rows : [held], notes: [bounds, ...remarks.map(remarkLine)] };
+  return {
+    head: "claim",
+    uses: ["claim", "expected"],
+    rows: rows.length > 0 ? rows : [held],
+    notes: [bounds, ...remarks.map(remarkLine)],
+  };
 }

@@ -31,3 +31,10 @@ export function checkProperties(properties: unknown): void {
     checkOneOf(`${path}.kind`, kind, ["always", "sometimes", "canAlwaysReach"]);
   }
 }
+
+/** The end of the error of a property that threw: the nodes that were down at that moment, if any. */
+export function downNodesText(world: { readonly nodes: readonly string[]; state(node: string): unknown }): string {
+  const down = world.nodes.filter((node) => world.state(node) === null);
+  if (down.length === 0) return "";
+  return `; ${down.join(" and ")} ${down.length === 1 ? "is" : "are"} down, so world.state("${down[0]!}") is null`;
+}

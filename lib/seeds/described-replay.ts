@@ -2,11 +2,11 @@
  * Replays a schedule and describes each move for failure reports: the event, its effects, and the changes to the node's
  * disk, state or view (the summary that the protocol's `view` function gives).
  */
-import { ownField, sameData } from "../model/data";
+import { ownField } from "../model/data";
 import type { Data, NodeId, NodeView } from "../protocol";
 import { kindOf } from "../step";
 import { briefData, briefMessage, dataText } from "../trace/brief";
-import { differences } from "../trace/diff";
+import { differences, truncateChanges, viewChanges } from "../trace/diff";
 import { ownFields } from "../model/own-fields";
 import { viewOf } from "../trace/replay";
 import type { TraceEvent } from "../trace/trace";
@@ -34,8 +34,6 @@ const maxReceivedWidth = 180;
 const maxSentWidth = 100;
 /** Saved data of up to this many characters is printed in full; for longer data, only the changes are printed. */
 const maxSaveWidth = 60;
-/** The maximum length of a step's changes, in characters. */
-const maxChangesWidth = 450;
 /** Finding the effects that a crash prevented takes an extra replay, so it is done only in this many first moves. */
 const maxReplayedMoves = 200;
 
@@ -156,15 +154,6 @@ function copyOf<Value>(read: () => Value): Value | undefined {
   }
 }
 
-function viewChanges(before: NodeView, { role, fields = {}, decided }: NodeView): readonly string[] {
-  const isDecision = decided !== undefined && !sameData(decided, before.decided ?? null);
-  return [
-    ...(role !== undefined && role !== before.role ? [`becomes ${role}`] : []),
-    ...differences(before.fields ?? {}, fields),
-    ...(isDecision ? [`decides ${briefData(decided, maxSentWidth)}`] : []),
-  ];
-}
-
 /** Short formats for a step's messages and saves. The changes that a save prints are added to `shownChanges`. */
 function briefFormats(disk: Data, shownChanges: Set<string>): ValueFormats {
   let before = disk;
@@ -181,19 +170,6 @@ function briefFormats(disk: Data, shownChanges: Set<string>): ValueFormats {
       return changes.length === 0 ? "(no change)" : `(${truncateChanges(changes).join(", ")})`;
     },
   };
-}
-
-function truncateChanges(changes: readonly string[]): readonly string[] {
-  // Prefer the shortest changes: a changed number says more than a list.
-  let width = 0;
-  const byLength = changes.toSorted((left, right) => left.length - right.length);
-  const shortestChanges = new Set(
-    byLength.filter((change, index) => (width += change.length) <= maxChangesWidth || index === 0),
-  );
-  const shownChanges = changes.filter((change) => shortestChanges.has(change));
-  return shownChanges.length < changes.length
-    ? [...shownChanges, `${changes.length - shownChanges.length} more`]
-    : shownChanges;
 }
 
 /** For each step interrupted by a crash, by move index: the events that it would have had without the crash. */

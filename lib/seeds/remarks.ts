@@ -7,7 +7,7 @@ import { remarksOnRun } from "../sim/remarks";
 export { remarksOfBoth } from "../options/remarks";
 
 const silentCheckRemark = "No call of check returned anything. Return true, or a sentence that says what is wrong.";
-const noInvariantRemark =
+export const noInvariantRemark =
   "No seed could fail, because only a property made with always(…), or a check, can fail a run.";
 const sameSeedRemark =
   "Several seeds gave the same run, because run sets a fixed seed. Leave it out, or pass on its argument.";

@@ -110,7 +110,8 @@ export class SeedsReport implements SeedsFound {
     lines.push(...this.remarks.map(remarkLine));
     const { smallest, shrinking } = this;
     if (smallest && shrinking) {
-      lines.push(`✗ ${smallest.property}`);
+      const hasHandlerFailed = smallest.trace.events.some(({ kind }) => kind === "fail");
+      lines.push(`✗ ${hasHandlerFailed ? "a handler fails" : smallest.property}`);
       lines.push(`  seed ${shrinking.seed}: ${shrinking.from} events, reduced to ${shrinking.to}:`);
       lines.push(smallest.toString());
     }
@@ -126,7 +127,8 @@ export class SeedsReport implements SeedsFound {
   private summary(): string {
     const [first] = this.failing;
     if (!first) return `${this.total} of ${this.total} seeds passed`;
-    return `${this.passed} of ${this.total} seeds passed; first failure: seed ${first.seed}: ${first.sentence}`;
+    const sentence = first.sentence === "it does not hold" ? `"${first.property}" does not hold` : first.sentence;
+    return `${this.passed} of ${this.total} seeds passed; first failure: seed ${first.seed}: ${sentence}`;
   }
 
   /** The text for `console.log` and notebook output. */

@@ -1,5 +1,5 @@
 /** Checks a run's properties after each event, with any scheduler. */
-import { noVerdictText } from "../options/common";
+import { downNodesText, noVerdictText } from "../options/common";
 import type { Property, World, Data, Envelope, NodeId, Operation } from "../protocol";
 import type { Cluster } from "./cluster";
 import type { SimulatedNode } from "./node";
@@ -61,7 +61,9 @@ export class Properties {
       return predicate.holds(this.world);
     } catch (error) {
       const text = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-      throw new Error(`"${predicate.name}" threw ${text} (${this.describePosition()})`, { cause: error });
+      throw new Error(`"${predicate.name}" threw ${text} (${this.describePosition()})${downNodesText(this.world)}`, {
+        cause: error,
+      });
     }
   }
 }

@@ -251,7 +251,8 @@ export class Recorder implements Out<Data, string, Data> {
     const minMs = Array.isArray(after) ? after[0] : undefined;
     const maxMs = Array.isArray(after) ? after[1] : undefined;
     if (typeof minMs !== "number" || typeof maxMs !== "number" || !(minMs >= 0 && minMs <= maxMs && maxMs < Infinity)) {
-      const example = typeof after === "number" && after >= 0 && after < Infinity ? `, such as [${after}, ${after}]` : "";
+      const example =
+        typeof after === "number" && after >= 0 && after < Infinity ? `, such as [${after}, ${after}]` : "";
       throw this.failure(
         `called setTimer(${timer}): after is ${formatDelay(after)}; it must be [min, max] in milliseconds with 0 <= min <= max${example}`,
       );

@@ -1,11 +1,14 @@
 /** Describes in words how a value changed, such as a node's state in one step. */
 import { sameData } from "../model/data";
-import type { Data } from "../protocol";
+import type { Data, NodeView } from "../protocol";
 import { briefData, isFields, isList } from "./brief";
 import type { Fields } from "./brief";
 
 /** The maximum width of a value in a diff, in characters. */
 const maxValueWidth = 140;
+const maxDecisionWidth = 100;
+/** The maximum length of a step's changes, in characters. */
+const maxChangesWidth = 450;
 
 /**
  * A field-by-field diff: `term 1 → 2`, `log gains [x]`.
@@ -58,4 +61,28 @@ function describeListChanges(before: readonly Data[], after: readonly Data[]): r
   return [
     `ends in ${formatItems(after.slice(commonPrefixLength))} instead of ${formatItems(before.slice(commonPrefixLength))}`,
   ];
+}
+
+/** The changes in what a node shows: its role, its fields and its decision. */
+export function viewChanges(before: NodeView, { role, fields = {}, decided }: NodeView): readonly string[] {
+  const isDecision = decided !== undefined && !sameData(decided, before.decided ?? null);
+  return [
+    ...(role !== undefined && role !== before.role ? [`becomes ${role}`] : []),
+    ...differences(before.fields ?? {}, fields),
+    ...(isDecision ? [`decides ${briefData(decided, maxDecisionWidth)}`] : []),
+  ];
+}
+
+/** The changes that fit in the description of one step, and a count of the others. */
+export function truncateChanges(changes: readonly string[]): readonly string[] {
+  // Prefer the shortest changes: a changed number says more than a list.
+  let width = 0;
+  const byLength = changes.toSorted((left, right) => left.length - right.length);
+  const shortestChanges = new Set(
+    byLength.filter((change, index) => (width += change.length) <= maxChangesWidth || index === 0),
+  );
+  const shownChanges = changes.filter((change) => shortestChanges.has(change));
+  return shownChanges.length < changes.length
+    ? [...shownChanges, `${changes.length - shownChanges.length} more`]
+    : shownChanges;
 }

@@ -7,7 +7,9 @@ import { expect, test } from "vitest";
 
 test("the README's program prints the text below it", { timeout: 30_000 }, () => {
   const cwd = join(import.meta.dirname, "../..");
-  const [, program, shown] = /```ts\n([^]*?)```\s*```text\n([^]*?)```/.exec(readFileSync(join(cwd, "README.md"), "utf8"))!;
+  const [, program, shown] = /```ts\n([^]*?)```\s*```text\n([^]*?)```/.exec(
+    readFileSync(join(cwd, "README.md"), "utf8"),
+  )!;
   const { code } = transformSync(program!, { loader: "ts", format: "cjs" });
   expect(execFileSync(process.execPath, ["-e", code], { cwd, encoding: "utf8" })).toBe(shown);
 });

@@ -99,11 +99,15 @@ export function exploreFile(file: string, { json }: ExploreFlags, context: Conte
       if (exploration.complete && exploration.verdicts.some(({ outcome }) => outcome === "unknown"))
         context.out.line(unknownVerdictHelp);
       const run = runToDisplay(exploration);
-      if (run) context.out.line(`\n${spaceTime(run)}`);
+      if (run && !exploration.failure) context.out.line(`\n${spaceTime(run)}`);
     }
     return exploration.holds ? exitCodes.done : exitCodes.failed;
   });
 }
+
+const endlessSearchHelp =
+  'If timers or retries go on for ever, so does this. With network: "persistent", a retry adds no state. ' +
+  "Or bound it with firings: 3, or with within.";
 
 const firstProgressMs = 5000;
 const progressIntervalMs = 15_000;
@@ -116,7 +120,7 @@ export function createProgressLogger({ error }: Pick<Context, "error">): (progre
     const [states, waitingStates] = [distinct, waiting].map((count) => count.toLocaleString("en"));
     error.line(`exploring: ${states} states, ${waitingStates} waiting, depth ${depth}`);
     if (nextMs === firstProgressMs) {
-      error.line("If timers or retries go on for ever, so does this: bound it with firings: 3, or with within.");
+      error.line(endlessSearchHelp);
     }
     nextMs = milliseconds + progressIntervalMs;
   };

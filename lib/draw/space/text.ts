@@ -64,7 +64,8 @@ const lifelineCharacters: { readonly [weight in Weight]: string } = {
 function renderLanes({ story, nodes }: Plan, line: TextLine, laneWidth: number): string {
   const cells = nodes.map((node) => lifelineCharacters[lineStyleAt(story, node, line.at)]);
   const characters = cells.flatMap((cell) => [cell, ...Array.from({ length: laneWidth - 1 }, () => " ")]);
-  for (const lane of nodes.keys()) if (line.sign?.lane === lane || line.sign?.lane === "all") characters[lane * laneWidth] = line.sign.sign;
+  for (const lane of nodes.keys())
+    if (line.sign?.lane === lane || line.sign?.lane === "all") characters[lane * laneWidth] = line.sign.sign;
   if (line.arrow) drawArrow(characters, line.arrow, laneWidth);
   return characters.join("");
 }
@@ -95,11 +96,14 @@ function linesOf(plan: Plan): readonly TextLine[] {
   const laneOf = new Map(nodes.map((node, index) => [node, index]));
   const visibleMessages = story.messages.filter((message) => laneOf.has(message.from) && laneOf.has(message.to));
   const marks = story.marks.filter((mark) => mark.node === undefined || laneOf.has(mark.node));
-  const needsSendLine = ({ copies }: Message): boolean => story.time === "ms" || !copies.some(({ at }) => at <= plan.to);
+  const needsSendLine = ({ copies }: Message): boolean =>
+    story.time === "ms" || !copies.some(({ at }) => at <= plan.to);
   return [
     ...visibleMessages.flatMap((message) => message.copies.map((copy) => arrivalLine(plan, message, copy, laneOf))),
     ...sendLines(plan, visibleMessages.filter(needsSendLine)),
-    ...marks.map((mark) => (mark.kind === "violation" && story.time === "steps" ? conclusionLine(plan, mark) : markLine(mark, laneOf))),
+    ...marks.map((mark) =>
+      mark.kind === "violation" && story.time === "steps" ? conclusionLine(plan, mark) : markLine(mark, laneOf),
+    ),
     ...story.walls.flatMap((wall) => partitionLines(wall)),
     ...story.bars.filter((bar) => laneOf.has(bar.client)).flatMap((bar) => operationLines(bar, laneOf)),
   ];

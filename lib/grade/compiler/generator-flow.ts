@@ -6,7 +6,8 @@ import type ts from "@tslab/typescript-for-tslab";
 import type { Compiler } from "./types";
 
 /** Built-in functions that take any value, and never run a generator. */
-const inspectingFunctions = /^(?:console\.\w+|JSON\.stringify|String|Number|Boolean|Promise\.(?:all|race|any|allSettled))$/;
+const inspectingFunctions =
+  /^(?:console\.\w+|JSON\.stringify|String|Number|Boolean|Promise\.(?:all|race|any|allSettled))$/;
 
 export class GeneratorFlow {
   private readonly identifiers = new Map<string, ts.Identifier[]>();
@@ -18,7 +19,8 @@ export class GeneratorFlow {
     nodes: readonly ts.Node[],
   ) {
     for (const node of nodes)
-      if (typescript.isIdentifier(node) && !this.identifiers.get(node.text)?.push(node)) this.identifiers.set(node.text, [node]);
+      if (typescript.isIdentifier(node) && !this.identifiers.get(node.text)?.push(node))
+        this.identifiers.set(node.text, [node]);
   }
 
   /** Whether the value of this call may reach code that runs it. */
@@ -37,11 +39,19 @@ export class GeneratorFlow {
   private nextHolders(node: ts.Node): readonly ts.Node[] | undefined {
     const { typescript } = this;
     const { parent } = node;
-    if (typescript.isParenthesizedExpression(parent) || typescript.isArrayLiteralExpression(parent) || typescript.isAwaitExpression(parent)) return [parent];
-    if (typescript.isPropertyAssignment(parent) || typescript.isShorthandPropertyAssignment(parent)) return [parent.parent];
+    if (
+      typescript.isParenthesizedExpression(parent) ||
+      typescript.isArrayLiteralExpression(parent) ||
+      typescript.isAwaitExpression(parent)
+    )
+      return [parent];
+    if (typescript.isPropertyAssignment(parent) || typescript.isShorthandPropertyAssignment(parent))
+      return [parent.parent];
     if (typescript.isConditionalExpression(parent) && parent.condition !== node) return [parent];
-    if (typescript.isTemplateSpan(parent)) return typescript.isTaggedTemplateExpression(parent.parent.parent) ? undefined : [];
-    if (typescript.isPropertyAccessExpression(parent)) return ["length", "push"].includes(parent.name.text) ? [] : undefined;
+    if (typescript.isTemplateSpan(parent))
+      return typescript.isTaggedTemplateExpression(parent.parent.parent) ? undefined : [];
+    if (typescript.isPropertyAccessExpression(parent))
+      return ["length", "push"].includes(parent.name.text) ? [] : undefined;
     if (typescript.isVariableDeclaration(parent)) return this.usesOf(parent.name);
     if (typescript.isBinaryExpression(parent) && parent.operatorToken.kind === typescript.SyntaxKind.EqualsToken) {
       if (parent.left === node) return [];
@@ -59,13 +69,19 @@ export class GeneratorFlow {
     const isPush = typescript.isPropertyAccessExpression(callee) && callee.name.text === "push";
     const declaration = checker.getSymbolAtLocation(isPush ? callee.expression : callee)?.valueDeclaration;
     if (declaration?.getSourceFile() !== call.getSourceFile()) return undefined;
-    const isConstant = typescript.isVariableDeclaration(declaration) && (declaration.parent.flags & typescript.NodeFlags.Const) !== 0;
+    const isConstant =
+      typescript.isVariableDeclaration(declaration) && (declaration.parent.flags & typescript.NodeFlags.Const) !== 0;
     const value = isConstant ? (declaration.initializer ?? declaration) : declaration;
     // Only a list that is created here is known to have no other name.
     if (isPush) return typescript.isArrayLiteralExpression(value) ? this.usesOf(callee.expression) : undefined;
-    const isFunction = typescript.isFunctionDeclaration(value) || typescript.isArrowFunction(value) || typescript.isFunctionExpression(value);
+    const isFunction =
+      typescript.isFunctionDeclaration(value) ||
+      typescript.isArrowFunction(value) ||
+      typescript.isFunctionExpression(value);
     if (!isFunction || !value.body || call.arguments.some(typescript.isSpreadElement)) return undefined;
-    const parameter = value.parameters.filter(({ name }) => name.getText() !== "this")[call.arguments.indexOf(argument as ts.Expression)];
+    const parameter = value.parameters.filter(({ name }) => name.getText() !== "this")[
+      call.arguments.indexOf(argument as ts.Expression)
+    ];
     return parameter && this.usesOf(parameter.name);
   }
 
@@ -77,7 +93,9 @@ export class GeneratorFlow {
     const declaration = symbol?.valueDeclaration;
     if (!declaration || !typescript.findAncestor(declaration, typescript.isFunctionLike)) return undefined;
     const symbolOf = (use: ts.Node): ts.Symbol | undefined =>
-      typescript.isShorthandPropertyAssignment(use.parent) ? checker.getShorthandAssignmentValueSymbol(use.parent) : checker.getSymbolAtLocation(use);
+      typescript.isShorthandPropertyAssignment(use.parent)
+        ? checker.getShorthandAssignmentValueSymbol(use.parent)
+        : checker.getSymbolAtLocation(use);
     return this.identifiers.get(name.text)!.filter((use) => use.parent !== declaration && symbolOf(use) === symbol);
   }
 }

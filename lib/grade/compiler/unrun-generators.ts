@@ -43,17 +43,26 @@ export function findUnrunGenerators(
   const flow = new GeneratorFlow(typescript, checker, nodes);
   for (const node of nodes) {
     const use = uses.get(node);
-    const isLost = !use && typescript.isCallExpression(node) && isGenerator(checker.getTypeAtLocation(node)) && !flow.mayRun(node);
+    const isLost =
+      !use && typescript.isCallExpression(node) && isGenerator(checker.getTypeAtLocation(node)) && !flow.mayRun(node);
     const message = use || isLost ? mistakeIn(typescript, checker, node, use ?? "discarded") : undefined;
     if (message !== undefined) findings.push({ from: node.getStart(file), to: node.end, message });
     if (node !== lastStatement || !typescript.isExpressionStatement(node))
-      for (const [part, partUse] of [...usesOfParts(typescript, node, use), ...usesOfResults(typescript, checker, node)]) if (part && partUse) uses.set(part, partUse);
+      for (const [part, partUse] of [
+        ...usesOfParts(typescript, node, use),
+        ...usesOfResults(typescript, checker, node),
+      ])
+        if (part && partUse) uses.set(part, partUse);
   }
   return findings.toSorted((left, right) => left.from - right.from);
 }
 
 /** The expressions directly inside a node that stand where only a generator's result makes sense. */
-function usesOfResults(typescript: Compiler, checker: ts.TypeChecker, node: ts.Node): readonly (readonly [ts.Node, Use])[] {
+function usesOfResults(
+  typescript: Compiler,
+  checker: ts.TypeChecker,
+  node: ts.Node,
+): readonly (readonly [ts.Node, Use])[] {
   if (typescript.isReturnStatement(node) && node.expression) {
     const owner = typescript.findAncestor(node, typescript.isFunctionLike) as ts.FunctionDeclaration | undefined;
     if (!owner?.asteriskToken) return [];
@@ -68,7 +77,8 @@ function usesOfResults(typescript: Compiler, checker: ts.TypeChecker, node: ts.N
   if (!/^(?:[=!]==?|[<>+]=?)$/.test(operator)) return [];
   const sides = [node.left, node.right];
   // Two variables may be compared to see whether they hold the same generator.
-  const holdsGenerator = (side: ts.Node): boolean => !typescript.isCallExpression(side) && isGenerator(checker.getTypeAtLocation(side).getNonNullableType());
+  const holdsGenerator = (side: ts.Node): boolean =>
+    !typescript.isCallExpression(side) && isGenerator(checker.getTypeAtLocation(side).getNonNullableType());
   return sides.every(holdsGenerator) ? [] : sides.map((side) => [side, "operand"]);
 }
 

@@ -415,8 +415,7 @@ function makeLifecycle(
     const { protocol, state } = node;
     if (input[1] === "state") return void (node.state = input[3]);
     const handler = getFunction(protocol, input[1], "the protocol");
-    if (input[1] === "start")
-      return void (node.state = handler.call(protocol, input[2], parse(input[3]), out));
+    if (input[1] === "start") return void (node.state = handler.call(protocol, input[2], parse(input[3]), out));
     const returned =
       input[1] === "onTimer"
         ? handler.call(protocol, state, input[2], out)

@@ -311,7 +311,9 @@ function makeHandlerRunner(
     // A handler must not mutate messages. They are compared, not frozen: in a cell, a write to a frozen object fails
     // silently.
     const savedIndex = request.name === "start" && out === 2 ? 1 : -1;
-    const messages = args.map((argument, index) => (index < firstReadOnlyIndex || index === out || index === savedIndex ? null : argument));
+    const messages = args.map((argument, index) =>
+      index < firstReadOnlyIndex || index === out || index === savedIndex ? null : argument,
+    );
     const before = snapshot(messages);
     if (out >= 0) args[out] = recorder(request.told ?? [], effects);
     const value = expectPlain(run(request, args), `what ${request.name} returned`);

@@ -1,12 +1,23 @@
 /** The bounds of a search in plain words, including those that come from defaults. */
 import { ownField } from "../../model/data";
-import type { Bound } from "../../options/fault-bounds";
+import type { Bound, FaultBounds } from "../../options/fault-bounds";
 import type { NodeId } from "../../protocol";
 import type { Setting } from "./options";
 
 /** How many faults a bound allows at one node. */
 export const boundAt = (bound: Bound | undefined, node: NodeId): number =>
   typeof bound === "object" ? (ownField(bound, node) ?? 0) : (bound ?? 0);
+
+/** The nodes that can crash when no restart is left for them. A number bounds the total of all nodes. */
+export function nodesThatMayStayDown(
+  { crashes = 0, restarts = 0 }: FaultBounds,
+  members: readonly NodeId[],
+): readonly NodeId[] {
+  const crashing = members.filter((node) => boundAt(crashes, node) > 0);
+  if (typeof restarts === "object") return crashing.filter((node) => boundAt(restarts, node) < boundAt(crashes, node));
+  const total = typeof crashes === "number" ? crashes : crashing.reduce((sum, node) => sum + boundAt(crashes, node), 0);
+  return restarts < total ? crashing : [];
+}
 
 const joined = (items: readonly string[], word: string): string =>
   items.length < 2 ? items.join("") : `${items.slice(0, -1).join(", ")} ${word} ${items.at(-1)!}`;
@@ -39,7 +50,7 @@ const timeTexts = {
 export function boundsText({ faults, firings, network, time, members, within, knockedOut }: Setting): string {
   const { crashes, restarts, lostSaves, drops, duplicates } = faults;
   const crashing = members.filter((node) => boundAt(crashes, node) > 0);
-  const allRestart = crashing.every((node) => boundAt(restarts, node) >= boundAt(crashes, node));
+  const allRestart = nodesThatMayStayDown(faults, members).length === 0;
   const restartTexts = crashing.length === 0 || allRestart ? [] : phrasesOf(restarts, "restart");
   const allowed = [
     ...(allRestart
@@ -49,7 +60,7 @@ export function boundsText({ faults, firings, network, time, members, within, kn
     ...phrasesOf(lostSaves, "lost disk"),
     ...phrasesOf(drops, "lost message"),
     ...phrasesOf(duplicates, "duplicate"),
-    ...(firings === Infinity ? [] : [amount(firings, "timeout", "timeouts")]),
+    ...(firings === Infinity ? [] : [amount(firings, "timer firing", "timer firings")]),
   ];
   const excluded = [
     ...(crashing.length === 0 ? ["crashes"] : []),

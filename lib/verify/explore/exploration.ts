@@ -36,7 +36,7 @@ export interface Counterexample extends Traced {
    * can still do, and which messages it missed or ignored. Otherwise empty.
    */
   readonly reasons: readonly string[];
-  /** The lines, numbered, and the sentence. */
+  /** The lines, numbered and with their changes of state, and the sentence. */
   toString(): string;
 }
 
@@ -92,6 +92,8 @@ export interface Exploration {
   readonly deadEnds: number;
   /** The number of distinct states that were not expanded, because the option `within` excludes them. */
   readonly leftOut: number;
+  /** The number of distinct states in which the option `firings` kept a timer from firing. */
+  readonly heldBack: number;
   /** The number of handler calls; for a plain model, of calls of `next`. */
   readonly handlerRuns: number;
   readonly milliseconds: number;
@@ -142,7 +144,7 @@ class PrintedExploration extends Printed {
   override toString(this: Exploration): string {
     const lines = [this.subject, ...this.verdicts.map(verdictLine)];
     if (this.verdicts.length === 0) lines.push(`  ${describeCoverage(this)}`);
-    if (this.failure) lines.push(`✗ ${this.failure.error.message}`);
+    if (this.failure) lines.push(`✗ ${this.failure.run ? "a handler fails:" : this.failure.error.message}`);
     const run = runToShow(this);
     // Without a heading, the run would seem to belong to the verdict above it.
     if (run && !this.failure && run.property !== this.verdicts.at(-1)!.property)
@@ -196,6 +198,14 @@ const endingTexts: { readonly [end in RunContinuation["end"]]: string } = {
   more: "More can happen after this, but none of it leads there.",
 };
 
+/** What the printed run of a protocol has besides its steps. */
+interface RunDetails {
+  /** Descriptions of the messages sent at the first boots, which do not count as steps. */
+  readonly opening: readonly string[];
+  /** The changes of state in each step, by its number. */
+  readonly changes: ReadonlyMap<number, string>;
+}
+
 /** A counterexample that prints itself. */
 export class PrintedRun extends Printed implements Counterexample {
   readonly trace: Traced["trace"];
@@ -219,8 +229,7 @@ export class PrintedRun extends Printed implements Counterexample {
     readonly lines: readonly string[],
     readonly steps: number,
     continuation: ContinuationText | undefined,
-    /** Descriptions of the messages sent at the first boots, which do not count as steps. */
-    private readonly opening: readonly string[] = [],
+    private readonly details: RunDetails = { opening: [], changes: new Map() },
   ) {
     super();
     const goalResult = conclusion.goal?.judge() ?? true;
@@ -243,13 +252,17 @@ export class PrintedRun extends Printed implements Counterexample {
     const { lines, linesAfter, end, mark } = this;
     const width = String(lines.length + linesAfter.length).length;
     const margin = "".padStart(width + 4);
-    const numberedLines = [...lines, ...linesAfter].map(
-      (line, index) => `  ${String(index + 1).padStart(width)}. ${line}`,
-    );
+    // A handler's failure is both the last step and the conclusion.
+    const endsInFailure = lines.at(-1) === this.sentence;
+    const numberedLines = [...lines, ...linesAfter].map((line, index) => {
+      const changes = this.details.changes.get(index + 1);
+      const text = endsInFailure && index === lines.length - 1 ? `${mark} ${line}` : line;
+      return `  ${String(index + 1).padStart(width)}. ${text}${changes === undefined ? "" : ` (${changes})`}`;
+    });
     return [
-      ...this.opening.map((line) => `${margin}${line}`),
+      ...this.details.opening.map((line) => `${margin}${line}`),
       ...numberedLines.slice(0, lines.length),
-      `${margin}${mark} ${this.sentence}`,
+      ...(endsInFailure ? [] : [`${margin}${mark} ${this.sentence}`]),
       ...(linesAfter.length > 0 ? [`${margin}What can still happen, for example:`] : []),
       ...numberedLines.slice(lines.length),
       ...(end === undefined ? [] : [`${margin}${endingTexts[end]}`]),

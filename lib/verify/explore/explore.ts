@@ -136,6 +136,7 @@ function buildExploration(
     depth: search.reached,
     deadEnds: search.deadEnds,
     leftOut: search.leftOut,
+    heldBack: search.heldBack,
     handlerRuns: subject.runs,
     milliseconds: search.gauge.milliseconds,
     guards: subject.guards,

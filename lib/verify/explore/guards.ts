@@ -34,15 +34,15 @@ export function withoutGuards<GuardedProtocol extends AnyProtocol>(
     return namesGuard(names, guard);
   };
   const wrapOut = (out: AnyOut): AnyOut => {
- const wrapped = Object.create(out, {
+    const wrapped = Object.create(out, {
       guard: { value: (name: string, condition: boolean) => out.guard(name, isKnockedOut(name) || condition) },
       save: { value: (saved: Data) => void (isKnockedOut("save") || out.save(saved)) },
       send: { value: (to: string, message: Data) => out.send(to, message) },
       localTime: { get: () => out.localTime },
     }) as AnyOut;
- currentStep.out &&= wrapped;
- return wrapped;
-};
+    currentStep.out &&= wrapped;
+    return wrapped;
+  };
   const { onTimer } = protocol;
   const weakenedProtocol: GuardedProtocol = {
     ...protocol,

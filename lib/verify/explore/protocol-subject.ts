@@ -6,6 +6,7 @@
  * Moves are read from each node's `pool`, in blocks: the number of moves, the number of urgent ones (which precede all
  * timers in synchronous time), and then for each move its new cell, its effects, its cost, and 1 if it is a fault.
  */
+import { downNodesText } from "../../options/common";
 import { remarksOnPass } from "../../options/empty-pass";
 import { asksForFaults } from "../../options/fault-bounds";
 import { remarksOnProperties, remarksOnProtocols, watchGuards } from "../../options/remarks";
@@ -85,7 +86,13 @@ export class ProtocolSubject extends Subject {
       setting.nodes.some((_, node) => this.catalogue.budgets.allows("crashes", node));
     const world = (this.world = new RowWorld(this));
     const { properties, within, symmetry } = setting;
-    this.properties = properties.map((property) => checkedProperty(property, () => property.holds(world)));
+    this.properties = properties.map((property) =>
+      checkedProperty(
+        property,
+        () => property.holds(world),
+        () => downNodesText(world),
+      ),
+    );
     this.within = within && (() => within(world));
     this.canonicalise = symmetry.length > 0 ? protocolSymmetry(this) : undefined;
     this.text = describe(setting);

@@ -4,9 +4,11 @@
  */
 import { sameData } from "../../model/data";
 import type { Bound, FaultBounds } from "../../options/fault-bounds";
+import type { NodeId, NodeView } from "../../protocol";
 import { describeAction } from "../../trace/describe";
+import { truncateChanges, viewChanges } from "../../trace/diff";
 import { snapshots, viewOf } from "../../trace/replay";
-import type { Traced } from "../../trace/replay";
+import type { Snapshot, Traced } from "../../trace/replay";
 import { dataText, messageText } from "../../trace/brief";
 import type { DeliverEvent, LoseEvent } from "../../trace/trace";
 import { PrintedRun, withConclusion } from "./exploration";
@@ -74,13 +76,36 @@ export function buildCounterexample(
     watched: properties,
     isOrdered: network === "ordered",
   };
-  if (last >= 0) assertReplayMatches(subject, traced, states.at(-1)!);
+  const replayed = last >= 0 ? snapshots(traced) : [];
+  if (last >= 0) assertReplayMatches(subject, replayed, states.at(-1)!);
   const continuationText = continuation && {
     lines: lines.slice(at),
     end: continuation.end,
     reasons: nodes.map((_, nodeIndex) => explainStuckNode(subject, nodeIndex, builder, continuation.end)),
   };
-  return new PrintedRun(traced, conclusion, lines.slice(0, at), at, continuationText, bootLines);
+  return new PrintedRun(traced, conclusion, lines.slice(0, at), at, continuationText, {
+    opening: bootLines,
+    changes: changesByStep(traced, replayed),
+  });
+}
+
+/** What each step changes in its node's view. A restart is compared with the view before the crash. */
+function changesByStep({ trace, protocols }: Traced, replayed: readonly Snapshot[]): ReadonlyMap<number, string> {
+  const views = new Map<NodeId, NodeView>();
+  const texts = new Map<number, string>();
+  for (const { event, node, state } of replayed) {
+    if (state === null) continue;
+    try {
+      const [before, after] = [views.get(node), viewOf(protocols[node], state)];
+      views.set(node, after);
+      // The step's line names the call that sequential code now waits for.
+      const changes = viewChanges(before ?? after, after).filter((change) => !change.startsWith("waits for "));
+      if (changes.length > 0) texts.set(trace.events[event]!.at, truncateChanges(changes).join(", "));
+    } catch {
+      // A view that fails must not hide the counterexample.
+    }
+  }
+  return texts;
 }
 
 /** `effectsKept`, the number of effects before a crash, is set only if the node crashes during the step. */
@@ -135,10 +160,9 @@ function briefList(items: readonly string[]): string {
     : `${listedItems.slice(0, -1).join(", ")} and ${listedItems.at(-1)!}`;
 }
 
-/** Replays a run from its trace alone, and throws if a node ends in another state than in the search. */
-function assertReplayMatches({ states, world }: ProtocolRows, run: Traced, last: number): void {
+/** Throws if a node, replayed from the trace alone, ends in another state than in the search. */
+function assertReplayMatches({ states, world }: ProtocolRows, replayed: readonly Snapshot[], last: number): void {
   states.load(last);
-  const replayed = snapshots(run);
   for (const node of world.nodes) {
     const state = replayed.findLast((snapshot) => snapshot.node === node)?.state ?? null;
     if (sameData(state, world.state(node))) continue;

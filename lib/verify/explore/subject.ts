@@ -167,6 +167,7 @@ class PropertyError extends Error {
 export function checkedProperty(
   { kind, name }: Pick<Property, "kind" | "name">,
   holds: () => boolean | string,
+  describeState = (): string => "",
 ): CheckedProperty {
   return {
     kind,
@@ -177,7 +178,7 @@ export function checkedProperty(
         result = holds();
       } catch (error) {
         const text = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-        throw new PropertyError(`the property "${name}" threw ${text}`, { cause: error });
+        throw new PropertyError(`the property "${name}" threw ${text}${describeState()}`, { cause: error });
       }
       if (result === true) return true;
       if (result === false) return "";

@@ -2,7 +2,7 @@
 import type { Bound, FaultBounds } from "../../options/fault-bounds";
 import type { NodeId } from "../../protocol";
 import type { Assumption } from "./assumptions";
-import { boundAt } from "./bounds-text";
+import { boundAt, nodesThatMayStayDown } from "./bounds-text";
 import type { Exploration } from "./exploration";
 import { explore } from "./explore";
 import { formatThousands } from "./limits";
@@ -33,20 +33,23 @@ export interface Widened {
   readonly detail?: string;
   /** The steps of a run that breaks. */
   readonly run?: string;
+  /** The search's warnings that its outcome may prove little. Absent if there are none. */
+  readonly remarks?: readonly string[];
 }
 
 interface Widening {
   readonly change: string;
   /** The assumptions that rule this change out. */
   readonly excludedBy: readonly Assumption[];
-  readonly node?: NodeId | undefined;
+  /** The nodes that the change concerns. Assumptions about single nodes rule it out if they cover all of them. */
+  readonly nodes?: readonly NodeId[];
   /** The changed options, or the reason why the check has this already. */
   readonly options: Partial<ExploreOptions> | string;
 }
 
 /** The default limit on states. There is none on time, so that every machine gets the same results. */
 const maxStates = 200_000;
-/** Early timers need a bound, or retries never end. */
+/** Early timers need a bound, or retries never end. It counts all timers, early or not. */
 const maxEarlyFirings = 2;
 
 function oneMore(bound: Bound | undefined, node: NodeId | undefined): Bound {
@@ -54,12 +57,26 @@ function oneMore(bound: Bound | undefined, node: NodeId | undefined): Bound {
   return { ...(typeof bound === "object" ? bound : {}), [node]: boundAt(bound, node) + 1 };
 }
 
+/** Restarts of the nodes that may stay down. If only some are assumed to, the others are also tried without them. */
+function* restartWidenings({ faults, members }: Setting, assumes: Assumptions): Iterable<Widening> {
+  const { crashes = 0, restarts = 0 } = faults;
+  const excludedBy = ["crashed for good"] as const;
+  const stayingDown = nodesThatMayStayDown(faults, members);
+  if (stayingDown.length === 0) return;
+  const assumed = stayingDown.filter((node) => excluding(assumes, { excludedBy, nodes: [node] }));
+  const others = stayingDown.filter((node) => !assumed.includes(node));
+  const nodes = assumed.length > 0 ? assumed : others;
+  yield { change: "restarts", excludedBy, nodes, options: { faults: { ...faults, restarts: crashes } } };
+  if (assumed.length === 0 || others.length === 0) return;
+  const bounds = members.map((node) => [node, boundAt(others.includes(node) ? crashes : restarts, node)] as const);
+  const options = { faults: { ...faults, restarts: Object.fromEntries(bounds) } };
+  yield { change: `restarts of ${others.join(", ")}`, excludedBy, nodes: others, options };
+}
+
 /** Crashes go node by node, so that a break names its node, unless one number bounds the crashes of all. */
 function* crashWidenings({ faults, members, properties }: Setting, assumes: Assumptions): Iterable<Widening> {
   const { crashes = 0, restarts = 0 } = faults;
   const withFaults = (changed: FaultBounds): Partial<ExploreOptions> => ({ faults: { ...faults, ...changed } });
-  if (members.some((node) => boundAt(restarts, node) < boundAt(crashes, node)))
-    yield { change: "restarts", excludedBy: ["crashed for good"], options: withFaults({ restarts: crashes }) };
   // Lost disks are no ordinary fault, so they are tried only to show that this assumption is needed.
   if (assumes.saves !== undefined) {
     const bound = members.some((node) => boundAt(crashes, node) > 0) ? crashes : 1;
@@ -73,15 +90,16 @@ function* crashWidenings({ faults, members, properties }: Setting, assumes: Assu
   for (const node of typeof crashes === "number" && crashes > 0 ? [undefined] : members) {
     const more = { crashes: oneMore(crashes, node) };
     const name = node ?? "any node";
+    const nodes = node === undefined ? members : [node];
     yield {
       change: `a crash and restart of ${name}`,
       excludedBy: ["no crashes", "crashed for good"],
-      node,
+      nodes,
       options: withFaults({ ...more, restarts: node === undefined ? more.crashes : oneMore(restarts, node) }),
     };
     if (!triesStayingDown) continue;
     const options = withFaults(more);
-    yield { change: `a crash for good of ${name}`, excludedBy: ["no crashes", "restarts"], node, options };
+    yield { change: `a crash for good of ${name}`, excludedBy: ["no crashes", "restarts"], nodes, options };
   }
 }
 
@@ -108,11 +126,17 @@ function* otherWidenings({ faults, network, time, firings }: Setting): Iterable<
 }
 
 /** The first of these assumptions that rules the change out, with its sentence. */
-function excluding(assumptions: Assumptions, { excludedBy, node }: Widening): readonly [string, string] | undefined {
-  return (Object.entries(assumptions) as [string, string][]).find(([name]) => {
-    const { kind, nodes } = parseAssumption(name);
-    return excludedBy.includes(kind as Assumption) && (nodes.length === 0 || nodes.includes(node ?? ""));
-  });
+function excluding(
+  assumptions: Assumptions,
+  { excludedBy, nodes = [""] }: Pick<Widening, "excludedBy" | "nodes">,
+): readonly [string, string] | undefined {
+  const found = nodes.map((node) =>
+    (Object.entries(assumptions) as [string, string][]).find(([name]) => {
+      const { kind, nodes: named } = parseAssumption(name);
+      return excludedBy.includes(kind as Assumption) && (named.length === 0 || named.includes(node));
+    }),
+  );
+  return found.includes(undefined) ? undefined : found[0];
 }
 
 /**
@@ -126,11 +150,29 @@ export function searchForFailure(options: ExploreOptions): Exploration {
 
 /**
  * Runs one search, and names its outcome.
+ * @param checkedFirings the check's own bound on timers. A search that a lower bound cuts short decides nothing
  * @throws Error if memory ends the search, which would make the outcome depend on the machine
  */
-export function judge(change: string, options: ExploreOptions, assumption?: string): Widened {
+export function judge(
+  change: string,
+  options: ExploreOptions,
+  assumption?: string,
+  checkedFirings = options.firings,
+): Widened {
   const limits = { states: options.limits?.states ?? maxStates };
-  const { violation, failure, replay, complete, verdicts, stoppedBy } = searchForFailure({ ...options, limits });
+  const search = searchForFailure({ ...options, limits });
+  const { remarks, heldBack } = search;
+  const result = {
+    ...outcomeOf(change, search, limits.states, assumption),
+    ...(remarks.length > 0 ? { remarks } : {}),
+  };
+  if (result.outcome !== "holds" || heldBack === 0 || (options.firings ?? Infinity) === (checkedFirings ?? Infinity))
+    return result;
+  return { ...result, outcome: "undecided", detail: `nothing breaks within ${options.firings} timer firings` };
+}
+
+function outcomeOf(change: string, search: Exploration, stateLimit: number, assumption: string | undefined): Widened {
+  const { violation, failure, replay, complete, verdicts, stoppedBy } = search;
   const broken = failure ? "no handler fails" : violation?.property;
   if (broken !== undefined && assumption === undefined)
     return {
@@ -143,9 +185,11 @@ export function judge(change: string, options: ExploreOptions, assumption?: stri
     return { change, outcome: "breaks a named assumption", detail: `${assumption} (${broken})`, run: replay };
   if (stoppedBy === "memory") throw new Error(`the search with ${change} ran out of memory; lower limits.states`);
   if (!complete) {
-    const limit = stoppedBy === "states" ? `${formatThousands(limits.states)} states` : "the limit on depth";
+    const limit = stoppedBy === "states" ? `${formatThousands(stateLimit)} states` : "the limit on depth";
     return { change, outcome: "undecided", detail: `nothing breaks within ${limit}` };
   }
+  if (verdicts.length === 0)
+    return { change, outcome: "undecided", detail: "no property that could break was checked" };
   const open = verdicts.filter(({ outcome }) => outcome !== "held").map(({ property }) => property);
   if (open.length === 0) return { change, outcome: "holds" };
   return {
@@ -158,7 +202,11 @@ export function judge(change: string, options: ExploreOptions, assumption?: stri
 /** Judges the check as it is, and then with each change. Changes that `untested` names are not tried. */
 export function widen(options: ExploreOptions, assumes: Assumptions, untested: Assumptions): readonly Widened[] {
   const setting = settingOf(options);
-  const widenings = [...crashWidenings(setting, assumes), ...otherWidenings(setting)];
+  const widenings = [
+    ...restartWidenings(setting, assumes),
+    ...crashWidenings(setting, assumes),
+    ...otherWidenings(setting),
+  ];
   return [
     judge("nothing more", options),
     ...widenings.map((widening): Widened => {
@@ -166,7 +214,7 @@ export function widen(options: ExploreOptions, assumes: Assumptions, untested: A
       if (typeof changed === "string") return { change, outcome: "does not apply", detail: changed };
       const [, reason] = excluding(untested, widening) ?? [];
       if (reason !== undefined) return { change, outcome: "does not apply", detail: reason };
-      return judge(change, { ...options, ...changed }, excluding(assumes, widening)?.[0]);
+      return judge(change, { ...options, ...changed }, excluding(assumes, widening)?.[0], setting.firings);
     }),
   ];
 }

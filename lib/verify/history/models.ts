@@ -25,7 +25,10 @@ function register(options: ModelOptions = {}): DeterministicModel {
 /** A register that can also be replaced on the condition that it holds an expected value. */
 function compareAndSet(options: ModelOptions = {}): DeterministicModel {
   refuseUnknown("", options, ["initial"]);
-  return withShapes("one object", registerLike("compare-and-set register", compareAndSetKinds, options.initial ?? null));
+  return withShapes(
+    "one object",
+    registerLike("compare-and-set register", compareAndSetKinds, options.initial ?? null),
+  );
 }
 
 /** One compare-and-set register per key, each checked separately. Operations without a key share one register. */
@@ -165,7 +168,8 @@ function bank(options: { readonly opening?: number } = {}): DeterministicModel<B
     apply(state, operation) {
       const { kind, key, from, to, amount } = fieldsOf("bank", operation, ["get", "transfer"]);
       if (kind === "get") return { state, result: balanceOf(state, key) };
-      if (Number.isNaN(Number(amount))) throw new RangeError(`bank: operation is ${canonical(operation)}; its \`amount\` must be a number`);
+      if (Number.isNaN(Number(amount)))
+        throw new RangeError(`bank: operation is ${canonical(operation)}; its \`amount\` must be a number`);
       if (balanceOf(state, from) < Number(amount)) return { state, result: false };
       if (from === to) return { state, result: true };
       const newBalances = {

@@ -22,7 +22,8 @@ const flag: Shape["result"] & {} = [(result) => typeof result === "boolean", "tr
 const flagOrNull: typeof flag = [(result) => result === null || typeof result === "boolean", "true, false or null"];
 const noError = (allowed: string): typeof flag => [(result) => !looksLikeError(result), allowed];
 
-const kinds = (names: string, shape: Shape): (readonly [string, Shape])[] => names.split(" ").map((name) => [name, shape]);
+const kinds = (names: string, shape: Shape): (readonly [string, Shape])[] =>
+  names.split(" ").map((name) => [name, shape]);
 
 const shapes: ReadonlyMap<Data | undefined, Shape> = new Map([
   ...kinds("read get dequeue", { required: [], result: noError("the value that was found") }),
@@ -61,7 +62,10 @@ const stepOf = (model: object): object => Reflect.get(model, "next") ?? Reflect.
 const partitions = new WeakSet<object>();
 
 /** Marks a model as one whose operations have these shapes. */
-export function withShapes<Model extends { readonly initial: Data; readonly partition?: object }>(scope: Scope, model: Model): Model {
+export function withShapes<Model extends { readonly initial: Data; readonly partition?: object }>(
+  scope: Scope,
+  model: Model,
+): Model {
   scopes.set(stepOf(model), scope);
   if (model.partition) partitions.add(model.partition);
   return model;
@@ -85,9 +89,11 @@ interface Misfit {
 }
 
 const fieldsOf = ({ operation }: Operation): Fields => operation as Fields;
-const shapeOf = (call: Operation): Shape | undefined => (wasRefused(call) ? undefined : shapes.get(fieldsOf(call)?.["kind"]));
+const shapeOf = (call: Operation): Shape | undefined =>
+  wasRefused(call) ? undefined : shapes.get(fieldsOf(call)?.["kind"]);
 const quoted = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(" and ");
-const named = (history: readonly Operation[], index: number): string => `history[${index}] (${formatForError(history[index]!.operation)})`;
+const named = (history: readonly Operation[], index: number): string =>
+  `history[${index}] (${formatForError(history[index]!.operation)})`;
 
 function misfitsOf(history: readonly Operation[], scope: Scope): readonly Misfit[] {
   const misfits: Misfit[] = [];
@@ -97,20 +103,28 @@ function misfitsOf(history: readonly Operation[], scope: Scope): readonly Misfit
     const fields = fieldsOf(history[index]!);
     const { required, optional = [] } = shape;
     const isAbsent = (name: string): boolean => fields[name] === undefined;
-    const isIgnored = (name: string): boolean => name !== "kind" && name !== "key" && !required.includes(name) && !optional.includes(name);
+    const isIgnored = (name: string): boolean =>
+      name !== "kind" && name !== "key" && !required.includes(name) && !optional.includes(name);
     const names = Object.keys(fields);
     if (!names.some(isIgnored) && !required.some(isAbsent)) continue;
     const ignored = names.filter(isIgnored);
-    const renames = [...required, ...optional, ...(scope === "keys" ? ["key"] : [])].filter(isAbsent).flatMap((needed) => {
-      const given = otherNames[needed]?.find((name) => ignored.includes(name) && !isAbsent(name));
-      return given === undefined ? [] : [[given, needed] as const];
-    });
+    const renames = [...required, ...optional, ...(scope === "keys" ? ["key"] : [])]
+      .filter(isAbsent)
+      .flatMap((needed) => {
+        const given = otherNames[needed]?.find((name) => ignored.includes(name) && !isAbsent(name));
+        return given === undefined ? [] : [[given, needed] as const];
+      });
     misfits.push({ index, missing: required.filter(isAbsent), ignored, renames });
   }
   return misfits;
 }
 
-function refuseMisnamed(history: readonly Operation[], misfits: readonly Misfit[], verdict: string, { check }: Reading): void {
+function refuseMisnamed(
+  history: readonly Operation[],
+  misfits: readonly Misfit[],
+  verdict: string,
+  { check }: Reading,
+): void {
   const misnamed = misfits.filter(({ renames }) => renames.length > 0);
   if (misnamed.length === 0) return;
   const renamed = [...history];
@@ -140,12 +154,18 @@ function remarkOnKeys(history: readonly Operation[], verdict: string, { check }:
     `the field \`key\` has ${byKey.size} values, but this model describes one object and ignores it. ` +
     "Check each key's operations separately, or use models.keyValue() for reads and writes";
   // A key that only some operations have, such as an idempotency key, does not name an object.
-  if (history.some((call) => shapeOf(call) && fieldsOf(call)["key"] === undefined)) return verdict === "violation" ? text : undefined;
-  if (verdict === "violation" && [...byKey.values()].every((calls) => check(calls).verdict !== "violation")) throw new RangeError(text);
+  if (history.some((call) => shapeOf(call) && fieldsOf(call)["key"] === undefined))
+    return verdict === "violation" ? text : undefined;
+  if (verdict === "violation" && [...byKey.values()].every((calls) => check(calls).verdict !== "violation"))
+    throw new RangeError(text);
   return text;
 }
 
-function remarkOnFields(history: readonly Operation[], misfits: readonly Misfit[], isViolation: boolean): string | undefined {
+function remarkOnFields(
+  history: readonly Operation[],
+  misfits: readonly Misfit[],
+  isViolation: boolean,
+): string | undefined {
   const misfit =
     misfits.find(({ missing, ignored }) => missing.length > 0 && ignored.length > 0) ??
     misfits.find(({ missing, renames }) => renames.length > 0 || (isViolation && missing.length > 0)) ??

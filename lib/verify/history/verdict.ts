@@ -59,7 +59,11 @@ export function verdictOf<Condition extends string>(parts: VerdictParts<Conditio
   const { history, describe, remark, wrong = [] } = parts;
   const emptyPassRemarks =
     parts.verdict === parts.checked ? remarksOnPass({ hasResults: history.some(hasJudgedResult) }) : [];
-  const remarks = remarksOn(history).concat(checkShapes(history, parts.verdict, parts.reading), remark ?? [], emptyPassRemarks);
+  const remarks = remarksOn(history).concat(
+    checkShapes(history, parts.verdict, parts.reading),
+    remark ?? [],
+    emptyPassRemarks,
+  );
   let text = formatHeadline(parts);
   for (const index of wrong.slice(0, maxListedOperations)) text += `\n${formatOperationLine(history, index, describe)}`;
   if (wrong.length > maxListedOperations) text += `\n  and ${wrong.length - maxListedOperations} more`;

@@ -13,8 +13,20 @@ import { canonical } from "../../../lib/model/data";
 import { snapshots } from "../../../lib/trace/replay";
 import { picker } from "../../support/picker";
 
-const restores = ["saved ?? fresh", "{ ...fresh, ...saved }", "{ ...fresh, rows: saved?.rows ?? [] }", "{ ...fresh, rows: [...(saved?.rows ?? [])] }"];
-const atBoot = ["", "", "state.count += 1;", "state.rows.reverse();", "state.rows.push({ n: 0 });", "state.recent = state.rows;"];
+const restores = [
+  "saved ?? fresh",
+  "{ ...fresh, ...saved }",
+  "{ ...fresh, rows: saved?.rows ?? [] }",
+  "{ ...fresh, rows: [...(saved?.rows ?? [])] }",
+];
+const atBoot = [
+  "",
+  "",
+  "state.count += 1;",
+  "state.rows.reverse();",
+  "state.rows.push({ n: 0 });",
+  "state.recent = state.rows;",
+];
 const habits = [
   "state.count += message.row.n;",
   "state.rows.push({ ...message.row });",
@@ -60,9 +72,11 @@ const client: AnyProtocol = {
 /** Every run with one crash: the messages before it arrive, some are lost while the node is down, and the rest arrive. */
 const deliveries = turns.map((nth): Move => ({ kind: "deliver", from: "client", to: "server", nth }));
 const schedules = [0, ...turns].flatMap((before) =>
-  [0, ...turns].slice(0, turns.length - before + 1).map((lost) =>
-    deliveries.toSpliced(before, lost, { kind: "crash", node: "server" }, { kind: "restart", node: "server" }),
-  ),
+  [0, ...turns]
+    .slice(0, turns.length - before + 1)
+    .map((lost) =>
+      deliveries.toSpliced(before, lost, { kind: "crash", node: "server" }, { kind: "restart", node: "server" }),
+    ),
 );
 
 /** The states that the server goes through under each schedule. They end with "fails" if a handler does. */
@@ -70,8 +84,10 @@ function played(server: AnyProtocol): string[][] {
   return schedules.map((moves) => {
     const states: string[] = [];
     const properties = [always("is noted", (world) => states.push(canonical(world.state("server"))) > 0)];
-    const play = (length: number) => playSchedule({ protocol: { client, server }, properties }, { moves: moves.slice(0, length) });
-    for (let length = 0; length < moves.length; length++) if (play(length).violation) return [...new Set(states), "fails"];
+    const play = (length: number) =>
+      playSchedule({ protocol: { client, server }, properties }, { moves: moves.slice(0, length) });
+    for (let length = 0; length < moves.length; length++)
+      if (play(length).violation) return [...new Set(states), "fails"];
     const run = play(moves.length);
     if (run.violation) return [...new Set(states), "fails"];
     // The drawings replay the trace.
@@ -80,7 +96,8 @@ function played(server: AnyProtocol): string[][] {
   });
 }
 
-const summaryOf = (states: readonly string[]): Data => (states.includes("fails") ? "fails" : [...new Set(states)].toSorted());
+const summaryOf = (states: readonly string[]): Data =>
+  states.includes("fails") ? "fails" : [...new Set(states)].toSorted();
 
 function explored(server: AnyProtocol) {
   const states: string[] = [];
@@ -91,7 +108,10 @@ function explored(server: AnyProtocol) {
     properties: [always("is noted", (world) => states.push(canonical(world.state("server"))) > 0)],
     onFailure: "report",
   });
-  return { summary: failure ? "fails" : summaryOf(states), warns: remarks.some((text) => text.includes("runs were left out")) };
+  return {
+    summary: failure ? "fails" : summaryOf(states),
+    warns: remarks.some((text) => text.includes("runs were left out")),
+  };
 }
 
 function compare(firstSeed: number, count: number): void {
@@ -107,8 +127,11 @@ function compare(firstSeed: number, count: number): void {
     const { summary, warns } = explored(native);
     if (warns) warnings += 1;
     else expect.soft(summary, `the checker:\n${program}`).toEqual(summaryOf(simulated.flat()));
-    if (!/[( ]message\.row[);]/.test(program)) expect.soft(simulated.flat(), `it keeps no message:\n${program}`).not.toContain("fails");
-    expect.soft(played(grading.systemFrom(answer, "server", [index]).withStates), `a lab:\n${program}`).toEqual(simulated);
+    if (!/[( ]message\.row[);]/.test(program))
+      expect.soft(simulated.flat(), `it keeps no message:\n${program}`).not.toContain("fails");
+    expect
+      .soft(played(grading.systemFrom(answer, "server", [index]).withStates), `a lab:\n${program}`)
+      .toEqual(simulated);
     // An exercise's handlers get a copy of the state for each step, as the checker's do.
     const inExercise = played(grading.protocolFrom(answer, "server", [index]));
     if (warns) expect.soft(summaryOf(inExercise.flat()), `an exercise:\n${program}`).toEqual(summary);

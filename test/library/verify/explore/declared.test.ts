@@ -14,6 +14,7 @@ import {
   twoPhaseCommit,
   verdictTable,
 } from "distlab";
+import type { AnyProtocol } from "distlab";
 
 const counter = service({
   state: { count: 0, last: 0 },
@@ -119,4 +120,44 @@ test("the drawing takes the result of every checker, and nothing else", () => {
   const { parts } = checkContract(system, { ...options, assumes: {} });
   expect(String(verdictTable(parts))).toMatch(/^What each part[^]*repeat +✓ nothing breaks[^]*two +✗/);
   expect(() => verdictTable({} as never)).toThrow("a result of explore");
+});
+
+test("a widening is undecided if its own bound on timers cuts it short, or if nothing is checked", () => {
+  const earlyTimers = (sleeps: number) => {
+    const sleeper = sequential(function* (node) {
+      for (let turn = 0; turn < sleeps; turn += 1) yield* node.sleep(1);
+    });
+    return checkContract({ ...system, ann: sleeper }, { ...options, properties: [atMostTwo], assumes: {} })
+      .widen()
+      .at(-1);
+  };
+  expect(earlyTimers(2)).toMatchObject({ change: "early timers", outcome: "holds" });
+  expect(earlyTimers(3)).toMatchObject({ outcome: "undecided", detail: "nothing breaks within 2 timer firings" });
+  expect(Object.values(outcomes({ properties: [] }))).not.toContain("holds");
+});
+
+test("nodes that are assumed to stay down explain their own restarts, and no others", { tags: "long" }, () => {
+  const assuming = (nodes: string) =>
+    outcomes({
+      properties: [atMostTwo],
+      faults: { crashes: { ann: 1, db: 1 } },
+      assumes: { [`crashed for good of ${nodes}`]: "It stays down" },
+      widened: { limits: { states: 2000 } },
+    });
+  expect(assuming("ann, db")["restarts"]).toBe("breaks a named assumption");
+  expect(assuming("db")["restarts of ann"]).toBe("unexplained");
+});
+
+test("the function guard works in a plain handler, and the run shows what each step changes", () => {
+  const till: AnyProtocol = {
+    name: "till",
+    start: (_self, _saved, out) => (out.setTimer("sell", [1, 1]), { left: 0 }),
+    onTimer: (state) => void (guard("has stock", false) && Object.assign(state!, { left: -1 })),
+    onMessage() {},
+  };
+  const properties = [always<{ left: number }>("no debt", (world) => world.state("till")!.left >= 0)];
+  const { holds, parts } = checkContract({ till }, { properties, assumes: {} });
+  expect(holds).toBe(true);
+  expect(parts[0]!.exploration.replay).toContain("1. till's timer sell fires (left 0 → -1)");
+  expect(() => explore({ protocol: { till }, properties, faults: { crashes: 1 } })).toThrow("till is down");
 });

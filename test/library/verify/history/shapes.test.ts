@@ -10,19 +10,45 @@ const write = (fields: object): Call => [{ kind: "write", ...fields }, "ok"];
 const read = (result: Data, fields = {}): Call => [{ kind: "read", ...fields }, result];
 
 test.each<[keyof typeof models, string, Call[]]>([
-  ["compareAndSet", "Rename `from` and `to` to `expected` and `value`", [write({ value: 1 }), [{ kind: "compareAndSet", from: 1, to: 2 }, true], read(2)]],
+  [
+    "compareAndSet",
+    "Rename `from` and `to` to `expected` and `value`",
+    [write({ value: 1 }), [{ kind: "compareAndSet", from: 1, to: 2 }, true], read(2)],
+  ],
   ["register", "Rename `val` to `value`", [write({ val: 1 }), read(1)]],
   // This lost write would pass.
   ["register", "Rename `v` to `value`", [write({ v: 1 }), read(null)]],
   ["register", "`key` has 2 values", [write({ key: "x", value: 1 }), read(null, { key: "y" })]],
   ["keyValue", "Rename `k` to `key`", [write({ k: "x", value: 1 }), read(null, { k: "y" })]],
   ["counter", "Rename `delta` to `by`", [[{ kind: "increment", delta: 5 }, null], read(5)]],
-  ["queue", "Rename `item` to `value`", [[{ kind: "enqueue", item: 1 }, null], [{ kind: "dequeue" }, 1]]],
-  ["set", "Rename `element` to `value`", [[{ kind: "add", element: 1 }, true], [{ kind: "members" }, [1]]]],
-  ["lock", "`key` has 2 values", [[{ kind: "acquire", key: "x" }, true], [{ kind: "acquire", key: "y" }, true]]],
+  [
+    "queue",
+    "Rename `item` to `value`",
+    [
+      [{ kind: "enqueue", item: 1 }, null],
+      [{ kind: "dequeue" }, 1],
+    ],
+  ],
+  [
+    "set",
+    "Rename `element` to `value`",
+    [
+      [{ kind: "add", element: 1 }, true],
+      [{ kind: "members" }, [1]],
+    ],
+  ],
+  [
+    "lock",
+    "`key` has 2 values",
+    [
+      [{ kind: "acquire", key: "x" }, true],
+      [{ kind: "acquire", key: "y" }, true],
+    ],
+  ],
   ["bank", "`amount` must be a number", [[{ kind: "transfer", from: "x", to: "y", sum: 5 }, true]]],
 ])("%s: %s", (name, message, calls) => {
-  for (const check of [checkLinearizable, checkSequential]) expect(() => check(inTurn(...calls), models[name]() as HistoryModel)).toThrow(message);
+  for (const check of [checkLinearizable, checkSequential])
+    expect(() => check(inTurn(...calls), models[name]() as HistoryModel)).toThrow(message);
 });
 
 test("the checks without a model read the same shapes", () => {
@@ -36,7 +62,10 @@ test.each<[string, Call[]]>([
   ["expects true or false", [[{ kind: "compareAndSet", expected: null, value: 1 }, "ok"]]],
   ["if the call timed out", [read("timeout")]],
 ])("a violation has the remark: %s", (remark, calls) => {
-  expect(checkLinearizable(inTurn(...calls))).toMatchObject({ verdict: "violation", remarks: [expect.stringContaining(remark)] });
+  expect(checkLinearizable(inTurn(...calls))).toMatchObject({
+    verdict: "violation",
+    remarks: [expect.stringContaining(remark)],
+  });
 });
 
 test("extra fields, a null that is left out and a model of one's own pass without a remark", () => {

@@ -1,7 +1,11 @@
 /** Printable sheets of generated problems, a different one for each learner, and their key: two pages of HTML. */
+import { createHash } from "node:crypto";
 import { problems } from "distlab";
+import { normaliseId } from "./roster/people";
 
 export interface SheetsOptions {
+  /** It stands on every page, and on the key. */
+  readonly title: string;
   /** The ids of the kinds of problem. Each sheet has a whole round of each. */
   readonly kinds: readonly string[];
   /** The learners. An empty name and id leave a line to write them on. */
@@ -13,92 +17,146 @@ export interface SheetsOptions {
 }
 
 interface Sheet {
-  readonly number: number;
   readonly learner: string;
   readonly problems: readonly problems.Problem[];
 }
 
 const escaped = (text: string): string => text.replaceAll(/[&<>"]/g, (character) => `&#${character.codePointAt(0)};`);
 
+/**
+ * The sheets are divided into pages here, because browsers cannot begin a section on a front side. A page fits both A4
+ * and US Letter. Sizes are in CSS pixels.
+ */
+const page = { height: 930, headerHeight: 60, columnWidth: 328, lineHeight: 17, lineLength: 52, figureScale: 0.85 };
+
 const style = `
 :root { color-scheme: light dark; --bg: Canvas; font: 9.5pt/1.3 Inter, "Segoe UI", system-ui, sans-serif }
 @page { margin: 12mm 14mm }
 body { max-width: 182mm; margin: 0 auto }
-@media screen { body > section { margin: 14mm 0 } }
+@media screen { .page, .key { margin: 14mm 0 } }
 h1, h2 { margin: 0; font-size: 1em }
 h1 { display: flex; justify-content: space-between; gap: 2em; padding-bottom: 4pt; border-bottom: 1px solid; font-size: 1.3em }
 p { margin: 3pt 0 }
-.sheet + .sheet { break-before: page }
-.problems { display: grid; grid-template-columns: 1fr 1fr; gap: 0 8mm }
+h1 span:last-child { max-width: 60%; font-size: 0.77em; font-weight: 400; text-align: end }
+.page { display: flex; flex-direction: column; height: ${page.height}px; break-inside: avoid; overflow-wrap: anywhere }
+.page + .page, .sheet + .sheet { break-before: page }
+.row { display: grid; grid-template: minmax(0, 1fr) / 1fr 1fr; gap: 0 8mm; min-height: 0 }
+article { display: flex; flex-direction: column; min-width: 0 }
 article, .key { padding-top: 12pt; break-inside: avoid }
-h2 small { float: right; font-weight: 400; opacity: 0.6 }
-svg { display: block; max-width: 100%; height: auto; zoom: 0.85 }
+h2 small { float: right; font-weight: 400 }
+svg { min-height: 0; max-width: 100%; height: auto; zoom: ${page.figureScale} }
 .choices { display: flex; flex-wrap: wrap; gap: 5pt 14pt; margin-top: 6pt }
 .choices span::before { content: ""; display: inline-block; width: 10pt; height: 10pt; margin-right: 4pt; border: 1px solid; border-radius: 3px; vertical-align: -2pt }
 ol { margin: 4pt 0 0; columns: 2 }
 li { break-inside: avoid }
 a { color: inherit }`;
 
-const pageOf = (title: string, sections: readonly string[]): string =>
+const documentOf = (title: string, sections: readonly string[]): string =>
   `<!doctype html>\n<html lang="en"><meta charset="utf-8"><meta name="generator" content="distlab sheets">` +
   `<title>${title}</title><style>${style}</style>\n${sections.join("\n")}\n</html>\n`;
 
 /** A learner's sheet does not depend on the others, so a class list may grow or be sorted anew. */
 function sheetsOf({ kinds, people, seedFrom }: SheetsOptions): readonly Sheet[] {
   const counts = new Map<string, number>();
-  return people.map(({ name, id }, index) => {
-    const key = id || name;
+  return people.map(({ name, id }) => {
+    const key = normaliseId(id) || name;
     const namesakes = counts.get(key) ?? 0;
     counts.set(key, namesakes + 1);
     const seed = JSON.stringify([seedFrom, key, namesakes]);
     return {
-      number: index + 1,
-      learner: name !== "" && id !== "" ? `${name} (${id})` : key,
+      learner: name !== "" && id !== "" ? `${name} (${id})` : id || name,
       problems: kinds.flatMap((kind) => problems.roundOf(problems.kindOf(kind), seed)),
     };
   });
 }
 
-/** A problem in half of a page's width. It names its sheet, in case the pages get mixed. */
-function problemHtml({ kind: id, given }: problems.Problem, number: number, sheet: number): string {
+/** A part of a page. Its height is an estimate: if the printer's font needs more room, the figures shrink. */
+interface Part {
+  readonly html: string;
+  readonly height: number;
+}
+
+/** A problem in half of a page's width. */
+function problemPart({ kind: id, given }: problems.Problem, number: number): Part {
   const kind = problems.kindOf(id);
   const { title, setting, pick, figure } = kind.ask(given);
   const { wide, narrow = wide, targets } = figure.toAnimation([])[0]!;
   const listed = kind.choices(given).filter((choice) => !targets?.wide.some((target) => target.choice === choice));
-  return (
-    `<article><h2><small>sheet ${sheet}</small>${number}. ${escaped(title)}</h2>` +
-    `<p>${escaped(setting)} <b>Tick ${escaped(pick)}.</b></p>${narrow}` +
-    `<div class="choices">${listed.map((choice) => `<span>${escaped(choice)}</span>`).join("")}</div></article>`
-  );
+  const sizeOf = (name: string): number => Number(new RegExp(` ${name}="([\\d.]+)"`).exec(narrow)![1]);
+  const figureHeight = sizeOf("height") * Math.min(page.figureScale, page.columnWidth / sizeOf("width"));
+  // A box to tick, with its gaps, is as wide as eight letters.
+  const lengths = [title.length, `${setting} Tick ${pick}.`.length, 1.4 * listed.join(" ".repeat(8)).length];
+  const lineCount = lengths.reduce((sum, length) => sum + Math.ceil(length / page.lineLength), 2);
+  return {
+    height: figureHeight + lineCount * page.lineHeight,
+    html:
+      `<article><h2>${number}. ${escaped(title)}</h2>` +
+      `<p>${escaped(setting)} <b>Tick ${escaped(pick)}.</b></p>${narrow}` +
+      `<div class="choices">${listed.map((choice) => `<span>${escaped(choice)}</span>`).join("")}</div></article>`,
+  };
 }
 
-function sheetHtml({ number, learner, problems: all }: Sheet): string {
-  return (
-    `<section class="sheet"><h1><span>${escaped(learner) || "Name:"}</span><span>Sheet ${number}</span></h1>` +
-    `<p>A problem is solved if you tick all the right boxes and no others.</p>` +
-    `<div class="problems">${all.map((problem, index) => problemHtml(problem, index + 1, number)).join("\n")}</div></section>`
-  );
+/** The contents of each page of a sheet, in rows of two problems. */
+function pagesOf(sheet: Sheet): readonly string[] {
+  const parts = sheet.problems.map((problem, index) => problemPart(problem, index + 1));
+  const pages = ["<p>A problem is solved if you tick all the right boxes and no others.</p>"];
+  let usedHeight = 0;
+  while (parts.length > 0) {
+    const row = parts.splice(0, 2);
+    const height = Math.max(...row.map((part) => part.height));
+    if (usedHeight > 0 && page.headerHeight + usedHeight + height > page.height) {
+      pages.push("");
+      usedHeight = 0;
+    }
+    usedHeight += height;
+    pages[pages.length - 1] += `<div class="row">${row.map(({ html }) => html).join("\n")}</div>`;
+  }
+  return pages;
 }
 
-function keyHtml({ number, learner, problems: all }: Sheet, homepage: string | null): string {
+function sheetHtml({ learner }: Sheet, pages: readonly string[], pageCount: number, label: string): string {
+  const filled = Array.from(
+    { length: pageCount },
+    (_, index) =>
+      `<div class="page"><h1><span>${escaped(learner) || "Name:"}</span>` +
+      `<span>${label} · page ${index + 1} of ${pageCount}</span></h1>` +
+      `${pages[index] ?? "<p>This page is for your notes.</p>"}</div>`,
+  );
+  return `<section class="sheet">${filled.join("\n")}</section>`;
+}
+
+/** A short code of some problems. */
+const codeOf = (contents: unknown): string =>
+  createHash("sha256").update(JSON.stringify(contents)).digest("hex").slice(0, 5).toUpperCase();
+
+function keyHtml({ learner, problems: all }: Sheet, label: string, homepage: string | null): string {
   const answers = all.map((problem) => {
     const answer = escaped(problems.mark(problem, []).right.join(" · "));
     const fragment = problems.fragmentOf(problem);
     const link = homepage === null ? answer : `<a href="${escaped(homepage)}index.html#${fragment}">${answer}</a>`;
     return `<li data-problem="${fragment}">${link}</li>`;
   });
-  return `<section class="key"><h2>Sheet ${number}${learner && `: ${escaped(learner)}`}</h2><ol>${answers.join("")}</ol></section>`;
+  return `<section class="key"><h2><small>${label}</small>${escaped(learner) || "Answers"}</h2><ol>${answers.join("")}</ol></section>`;
 }
 
-/** The text of each file, by its name. */
-export function sheetFiles(options: SheetsOptions): { readonly [name: string]: string } {
+/** The text of each file, by its name, and the number of pages that each learner gets. */
+export function sheetFiles(options: SheetsOptions): {
+  readonly files: { readonly [name: string]: string };
+  readonly pageCount: number;
+} {
   const sheets = sheetsOf(options);
-  const heading = "<h1>Key</h1><p>Mark each problem all or nothing. Partial credit would reward ticking every box.</p>";
-  return {
-    "sheets.html": pageOf("Problem sheets", sheets.map(sheetHtml)),
-    "key.html": pageOf("Key to the problem sheets", [
-      heading,
-      ...sheets.map((sheet) => keyHtml(sheet, options.homepage)),
-    ]),
+  const pages = sheets.map(pagesOf);
+  const longest = Math.max(...pages.map(({ length }) => length));
+  const pageCount = sheets.length === 1 ? longest : longest + (longest % 2);
+  const title = escaped(options.title);
+  // Each sheet has its own code, which also tells namesakes apart, and stays when the class list grows.
+  const labelOf = (sheet: Sheet): string => `${title} · code ${codeOf(sheet.problems)}`;
+  const heading =
+    `<h1>Key: ${title}</h1><p>Check that a sheet has the same code as its answers here. ` +
+    "Mark each problem all or nothing. Partial credit would reward ticking every box.</p>";
+  const files = {
+    "sheets.html": documentOf(title, sheets.map((sheet, index) => sheetHtml(sheet, pages[index]!, pageCount, labelOf(sheet)))),
+    "key.html": documentOf(`Key: ${title}`, [heading, ...sheets.map((sheet) => keyHtml(sheet, labelOf(sheet), options.homepage))]),
   };
+  return { files, pageCount };
 }

@@ -16,6 +16,7 @@ interface Flags {
   /** The path of the class list, a CSV file. */
   readonly roster?: string;
   readonly seedFrom?: string;
+  readonly title?: string;
 }
 
 /** A browser can still print this many from one file, of about 25 MB. */
@@ -34,6 +35,7 @@ export function define(command: Command, context: Context): void {
     .requiredOption("--out <folder>", "the folder for sheets.html and key.html")
     .option("--roster <file>", "a class list as CSV; without one, there is a single sheet")
     .option("--seed-from <text>", "derive each learner's problems from this text and their id")
+    .option("--title <text>", "the title on every page and on the key; by default, it names the chapters")
     .addHelpText("after", helpFooter)
     .action((ids: readonly string[], flags: Flags) => writeSheets(ids, flags, context));
 }
@@ -58,9 +60,10 @@ async function writeSheets(ids: readonly string[], flags: Flags, { cwd, root, ou
       "Name fewer kinds, or split the class list.",
     );
   const folder = resolve(cwd, flags.out);
-  const files = Object.entries(
-    sheetFiles({ kinds, people, seedFrom: flags.seedFrom ?? "", homepage: homepageOf(root) }),
-  );
+  const chapters = [...new Set(kinds.map((id) => id.slice(0, 2)))];
+  const title = flags.title ?? `Problems, chapter${chapters.length === 1 ? "" : "s"} ${chapters.join(", ")}`;
+  const printed = sheetFiles({ title, kinds, people, seedFrom: flags.seedFrom ?? "", homepage: homepageOf(root) });
+  const files = Object.entries(printed.files);
   // An earlier key may belong to sheets that are already printed, so not even this command's own files are replaced.
   const existing = await Promise.all(files.map(([name]) => readIfPresent(join(folder, name))));
   const taken = files.find(([, text], index) => existing[index] !== null && String(existing[index]) !== text);
@@ -73,4 +76,5 @@ async function writeSheets(ids: readonly string[], flags: Flags, { cwd, root, ou
   out.line(
     `Wrote ${contents} to ${join(flags.out, "sheets.html")}, and the answers to ${join(flags.out, "key.html")}.`,
   );
+  out.line(`Each sheet has ${formatCount(printed.pageCount, "page")}. Print on A4 or US Letter, on one side or both.`);
 }

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
 import { runCommandLine } from "../../../app/cli/program";
 import { Writer } from "../../../app/cli/terminal";
+import { sheetFiles } from "../../../app/grade/sheets";
 import { problemIn } from "../../../lib/problems/link";
 import { kindOf } from "../../../lib/problems/problem";
 import { oracle } from "../../library/problems/oracles/next-leader";
@@ -70,4 +71,23 @@ test("a sheet follows its learner and the seed, and an earlier key is never repl
 test("an unknown kind and too many problems are refused", async () => {
   expect((await sheets(["Ada"], "01", "--out", "a")).said).toContain("15-raft-log/next-leader");
   expect((await sheets(Array(2000).fill("Ada"), "7", "--out", "a")).said).toContain("more than 5000 problems");
+});
+
+test("all have the same even number of pages, each with the name, and with the title and code of the key", async () => {
+  const names = ["Ada", "Bo"];
+  await sheets(names, "next-leader", "--out", "a", "--title", "Quiz 3", "--seed-from", "secret");
+  const labels = sectionsOf("a/key.html").map((key) => /Quiz 3 · code \w{5}/.exec(key)![0]);
+  expect(labels[0]).not.toBe(labels[1]);
+  for (const [index, sheet] of sectionsOf("a/sheets.html").entries()) {
+    const headings = sheet.match(/<h1>.+?<\/h1>/g)!.map((heading) => heading.split(/<.+?>/).filter(Boolean));
+    expect(headings).toEqual([1, 2].map((page) => [names[index], `${labels[index]} · page ${page} of 2`]));
+    expect(sheet).not.toContain("secret");
+  }
+});
+
+test("an id that a spreadsheet has written as a number gives the same problems", () => {
+  const options = { title: "", kinds: ["15-raft-log/next-leader"], seedFrom: "", homepage: null };
+  const problemsFor = (id: string) => problemsOf(sheetFiles({ ...options, people: [{ name: "Ada", id }] }).files["key.html"]!);
+  expect(problemsFor("1001.0")).toBe(problemsFor("1001"));
+  expect(problemsFor("1002")).not.toBe(problemsFor("1001"));
 });

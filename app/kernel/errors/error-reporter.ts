@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { inspect, types } from "node:util";
+import { withoutCounters } from "../../../lib/lines/marks";
 import { Interrupted } from "./interrupted";
 import type { Diagnostic } from "../compiler/tslab";
 import { maxStoredCells, dropOldest } from "./stack-traces";
@@ -56,13 +57,13 @@ export class ErrorReporter {
       return { ename: "Thrown", evalue, traceback: [...traceback, dim("(not an Error, so there is no stack)")] };
     }
     const ename = nameOf(value);
-    const evalue = tryOr(() => String(value.message), "");
+    const evalue = messageOf(value);
     return { ename, evalue, traceback: this.#traceback(value, "", 0) };
   }
 
   /** Formats an error and its causes. `label` prefixes the first line, and `depth` counts the enclosing errors. */
   #traceback(error: Error, label: string, depth: number): string[] {
-    const message = tryOr(() => String(error.message), "");
+    const message = messageOf(error);
     const [first = "", ...otherLines] = message.split("\n");
     const head = bold(red(nameOf(error))) + (first === "" ? "" : `: ${first}`);
     // An interrupt's stack shows only where the kernel noticed it, so it is omitted.
@@ -186,6 +187,13 @@ export function excerpt(code: string, { line, column, length }: Span): string[] 
 
 function isError(value: unknown): value is Error {
   return value instanceof Error || types.isNativeError(value);
+}
+
+/** WebKit's messages quote the code that ran, in which a cell's variable `x` is `exports.x`. */
+function messageOf(error: Error): string {
+  return tryOr(() => String(error.message), "").replace(/^.*\((?:evaluating|In) '.*$/s, (message) =>
+    withoutCounters(message).replaceAll(/\bexports\./g, ""),
+  );
 }
 
 function nameOf(error: Error): string {

@@ -5,6 +5,7 @@
 import { sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { CellSourceMap, Position } from "./source-map";
+import { TextStacks } from "./text-stacks";
 
 /** The name of the function that a cell's code is wrapped in. */
 export const cellFunctionName = "__cell";
@@ -26,6 +27,7 @@ export interface Frame {
 export const maxStoredCells = 500;
 
 export class StackTraces {
+  readonly textStacks = new TextStacks();
   /** The source maps of recent cells, by cell name. */
   readonly #maps = new Map<string, CellSourceMap>();
   /** The cells' working directory, which is stripped from paths. */
@@ -56,7 +58,24 @@ export class StackTraces {
   framesOf(error: Error): readonly Frame[] {
     // V8 formats the stack lazily, when it is first read.
     void error.stack;
-    return this.#frames.get(error) ?? [];
+    return this.#frames.get(error) ?? this.#framesInText(error);
+  }
+
+  /** Outside V8: the frames in cells, and the names of their callers whose place the engine does not give. */
+  #framesInText(error: Error): readonly Frame[] {
+    const calls = this.textStacks.callsOf(error);
+    const outermost = calls.findIndex(({ name }) => name === cellFunctionName);
+    const frames = calls.flatMap(({ name, place }, index): Frame[] => {
+      if (place === undefined) return name !== "" && index < outermost ? [{ text: name }] : [];
+      const [file, map] = [...this.#maps].find(([cell]) => encodeURI(cell) === place.file) ?? [];
+      const position = map?.source(place);
+      if (file === undefined || position === undefined) return [];
+      const location = `${file}:${position.line}:${position.column}`;
+      const text = name === "" || name.includes(cellFunctionName) ? location : `${name} (${location})`;
+      return [{ text, cell: { name: file, position } }];
+    });
+    // The library's names are minified, so they say nothing by themselves.
+    return frames.some(({ cell }) => cell !== undefined) ? frames : [];
   }
 
   #formatStack(error: Error, calls: readonly NodeJS.CallSite[]): string {

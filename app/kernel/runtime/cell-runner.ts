@@ -134,7 +134,8 @@ export class CellRunner {
     );
     const previousValues = this.#currentValues(compiled.declared);
     try {
-      const cell = this.#options.evaluate(wrapInFunction(compiled.output, compiled.isAsync), name) as CellFunction;
+      const script = this.#stacks.textStacks.withOwnLines(name, wrapInFunction(compiled.output, compiled.isAsync));
+      const cell = this.#options.evaluate(script, name) as CellFunction;
       const result = guard.runUserCode(() => cell(this.#exports, modules.require, compiled.written));
       if (!compiled.isAsync) return this.#finish(compiled, previousValues);
       return {

@@ -28,6 +28,7 @@ import type {
   BroadcastMessage,
 } from "./kernel";
 import { serverSettings } from "./server-request";
+import { randomId } from "./random-id";
 
 type ExecuteFuture = IShellFuture<IExecuteRequestMsg, IExecuteReplyMsg>;
 
@@ -284,7 +285,7 @@ export class SocketKernel implements ChapterKernel {
     const connection = this.#connection;
     if (connection === null || connection.isDisposed) return null;
     const { clientId: session, username } = connection;
-    const id = crypto.randomUUID();
+    const id = randomId();
     const content = { comm_id: id, target_name: target, data: question as never };
     const openMessage = createMessage<ICommOpenMsg<"shell">>({
       msgType: "comm_open",

@@ -3,6 +3,7 @@
  * so it does not depend on the site's path or version.
  */
 import { MemoryStore, TextStore, type TextFile } from "../../../work/text-store";
+import { reportingStall } from "./stalled-storage";
 
 const storeName = "files";
 
@@ -31,12 +32,16 @@ class BrowserStore extends TextStore {
     mode: IDBTransactionMode,
     makeRequest: (files: IDBObjectStore) => IDBRequest<Value>,
   ): Promise<Value> {
-    return new Promise((resolve, reject) => {
+    const committed = new Promise<Value>((resolve, reject) => {
       const transaction = this.database.transaction(storeName, mode);
       const request = makeRequest(transaction.objectStore(storeName));
       transaction.addEventListener("complete", () => resolve(request.result));
       transaction.addEventListener("abort", () => reject(toStorageError(transaction.error)));
+      // Otherwise the transaction stays open until this page has handled its results. WebKit freezes a page that is
+      // left, for the Back button, and every later page would wait behind it.
+      transaction.commit();
     });
+    return reportingStall(committed);
   }
 
   protected get(path: string): Promise<TextFile | undefined> {
@@ -60,7 +65,7 @@ class BrowserStore extends TextStore {
   override withLock<Result>(change: () => Promise<Result>): Promise<Result> {
     const locks = navigator.locks as LockManager | undefined;
     return super.withLock(async () =>
-      locks === undefined ? change() : await locks.request("distlab:changes", change),
+      locks === undefined ? change() : await reportingStall(locks.request("distlab:changes", change)),
     );
   }
 }
@@ -73,7 +78,7 @@ export async function openStore(id: string): Promise<TextStore> {
   try {
     const openRequest = indexedDB.open(`distlab:${id}`, 1);
     openRequest.addEventListener("upgradeneeded", () => openRequest.result.createObjectStore(storeName));
-    const database = await waitForOpen(openRequest);
+    const database = await reportingStall(waitForOpen(openRequest));
     // A newer version of the page in another tab wants to upgrade the database.
     database.addEventListener("versionchange", () => database.close());
     return new BrowserStore(database);

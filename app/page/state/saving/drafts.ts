@@ -4,6 +4,7 @@
  * file adopts it.
  */
 
+import { randomId } from "../../client/random-id";
 import { setDraftCookie } from "./draft-cookie";
 import { namespacedKey } from "../storage/namespaced-key";
 
@@ -15,11 +16,8 @@ function removeDraft(key: string): void {
   if (!Object.keys(localStorage).some((other) => other.startsWith(keyPrefix))) setDraftCookie(null);
 }
 const lockName = (tabId: string): string => `distlab:tab:${tabId}`;
-/** Web Locks and `crypto.randomUUID` are unavailable outside a secure context. */
+/** Web Locks are unavailable outside a secure context. */
 const locks: LockManager | undefined = globalThis.navigator?.locks;
-
-const randomId = (): string =>
-  [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
 
 const tabId = randomId();
 void locks?.request(lockName(tabId), () => new Promise(() => {}));

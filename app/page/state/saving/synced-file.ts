@@ -34,6 +34,8 @@ export type SaveState<Stored = unknown> =
 const saveDelayMs = 1000;
 const maxSaveDelayMs = 8000;
 const maxRetryDelayMs = 20_000;
+/** A save that takes longer is reported as failed, until it ends. */
+const maxSaveSeconds = 10;
 const draftIntervalMs = 150;
 /** After this many conflicts in a row, back off for a second. */
 const maxAttempts = 5;
@@ -152,6 +154,12 @@ export class SyncedFile<Content, Stored, Draft> {
 
   /** Saves pending changes. Resolves when the save has succeeded or failed. */
   save(): Promise<void> {
+    // The time counts from here, since the request before this one may be the one that does not end.
+    if (this.#isChanged.peek()) this.#isSaving.value = true;
+    const overdueTimer = setTimeout(() => {
+      const reason = `saving has not ended after ${maxSaveSeconds} seconds`;
+      if (this.#isChanged.peek()) this.#failure.value ??= { reason, retryMs: 0 };
+    }, 1000 * maxSaveSeconds);
     return this.enqueue(async () => {
       try {
         for (let attempt = 0; attempt < maxAttempts; attempt += 1) {
@@ -165,6 +173,7 @@ export class SyncedFile<Content, Stored, Draft> {
         this.#failure.value = { reason: reasonOf(error), retryMs };
         this.#scheduleSave(retryMs);
       } finally {
+        clearTimeout(overdueTimer);
         this.#isSaving.value = false;
       }
     });

@@ -11,7 +11,7 @@
  */
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
-import { dirname, join, relative } from "node:path";
+import { basename, delimiter, dirname, isAbsolute, join, relative } from "node:path";
 import { findCourseFolders, installedCourse } from "../course/folders";
 import { isSamePath } from "../course/same-path";
 import { courseRoot, launcherPath } from "../course/paths";
@@ -107,10 +107,22 @@ function stablePath(path: string): string {
   return isThisCourse ? join(installedFolder, relative(course, path)) : path;
 }
 
+/**
+ * This Node as the PATH names it. Homebrew and others link to a folder that is named after the version, and remove that
+ * folder at an upgrade. The links of fnm last only as long as one shell.
+ */
+function stableNodePath(): string {
+  const links = (process.env["PATH"] ?? "")
+    .split(delimiter)
+    .filter((folder) => isAbsolute(folder) && !folder.includes("fnm_multishells"))
+    .map((folder) => join(folder, basename(process.execPath)));
+  return links.find((path) => existsSync(path) && isSamePath(path, process.execPath)) ?? process.execPath;
+}
+
 /** The content of `kernel.json`. */
 export function kernelJson(): object {
   return {
-    argv: [process.execPath, ...kernelNodeOptions, stablePath(launcherPath()), "--config-path", "{connection_file}"],
+    argv: [stableNodePath(), ...kernelNodeOptions, stablePath(launcherPath()), "--config-path", "{connection_file}"],
     display_name: "TypeScript",
     language: "typescript",
     // An interrupt message always reaches the kernel, whereas a signal cannot stop a loop that follows an `await`.

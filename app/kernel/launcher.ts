@@ -5,6 +5,7 @@
  * `--parent-pipe <fd>` names a pipe that ends when the parent dies, `--stock` runs unchanged tslab instead.
  * The compiler loads at once, unless `--notebook <path>` names a file whose cells are all in the cache. Then, and
  * with `--no-warm-up`, it loads when it is first needed.
+ * With `--probe`, it loads the kernel and its sockets' library, and exits: `distlab doctor` tries a kernelspec so.
  * This file is also the entry point of the kernel's second thread, which owns the sockets.
  */
 import { writeSync } from "node:fs";
@@ -113,7 +114,7 @@ async function runKernel(
     compilerChannel.port2,
   ]);
   const { Host } = await import("./threads/host");
-  const host = new Host({ root, port: port1, compiler, shared, maxPrintedBytes, warning });
+  const host = new Host({ root, port: port1, compiler, shared, maxPrintedBytes, warning, isStartedByCourse: parentPipe !== undefined });
   host.start();
 }
 
@@ -134,7 +135,9 @@ async function runStockTslab({ connectionFile, root, parentPipe }: LauncherOptio
   startStockTslab(connectionFile);
 }
 
-if (isMainThread) {
+if (isMainThread && process.argv.includes("--probe")) {
+  await Promise.all([import("./threads/host"), import("./threads/socket-thread")]);
+} else if (isMainThread) {
   const options = readArguments();
   if (options.stock) await runStockTslab(options);
   else await runFreshKernel(options);

@@ -59,9 +59,15 @@ export function roundDrawing(id: string, options: PractiseOptions): Drawing {
   // A reader who answers in the code sees the marking in the page too.
   const card = options.mine === undefined && options.round === undefined;
   const { title, setting } = kind.ask(problems[0]!.given);
+  // The course's kernel records these.
+  const marked = answers.map((answer, index) => {
+    const [problem, place] = [problems[index]!, (round - 1) * problems.length + index];
+    return { id, given: problem.given, answer, isRight: mark(problem, answer).isRight, place };
+  });
   return textual(
     () => ({
       ...(card && { "application/vnd.distlab.problem+json": { id, title, setting } }),
+      ...(marked.length > 0 && { "application/vnd.distlab.answers+json": marked }),
       "text/html": parts.map(htmlOf).join(""),
     }),
     () => parts.join("\n"),

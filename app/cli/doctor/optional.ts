@@ -38,7 +38,16 @@ export function checkJupyter(machine: Machine): Finding {
   return okFinding("Jupyter", programPath);
 }
 
-/** Checks whether the kernelspec `tslab` belongs to this copy of the course. */
+/** The command in the text of a `kernel.json`; empty if it has none. */
+function commandIn(kernelJson: string): readonly string[] {
+  try {
+    return (JSON.parse(kernelJson) as { argv: unknown[] }).argv.map(String);
+  } catch {
+    return [];
+  }
+}
+
+/** Checks whether the kernelspec `tslab` belongs to this copy of the course, and whether its command starts. */
 export function checkKernelspec(root: string, machine: Machine, environment: Environment): Finding {
   const platform = machine.platform as NodeJS.Platform;
   const dataFolder = jupyterDataFolder({ platform, env: environment, home: homedir() });
@@ -47,8 +56,13 @@ export function checkKernelspec(root: string, machine: Machine, environment: Env
   const remedy = "distlab jupyter install";
   if (text === undefined)
     return optionalFinding("kernelspec", "Jupyter and VS Code do not know the course's kernel yet", remedy);
-  if (text.includes(JSON.stringify(root))) return okFinding("kernelspec", folder);
-  return optionalFinding("kernelspec", `${folder} belongs to another tslab or another clone`, remedy);
+  const faulty = (fault: string): Finding => optionalFinding("kernelspec", `${folder} ${fault}`, remedy);
+  if (!text.includes(JSON.stringify(root))) return faulty("belongs to another tslab or another clone");
+  const [program, ...args] = commandIn(text);
+  if (program === undefined) return faulty("has no command that can be read");
+  if (machine.run(program, [...args, "--probe"]) !== undefined) return okFinding("kernelspec", folder);
+  const isThere = machine.exists(program) || machine.find(program) !== undefined;
+  return faulty(isThere ? `does not start with ${program}` : `names ${program}, which does not exist`);
 }
 
 export function checkNbclient(machine: Machine): Finding {

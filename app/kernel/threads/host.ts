@@ -29,6 +29,7 @@ import type { SequencedMessage, ToMainThread, ToSocketThread } from "./thread-me
 import { setImmediate } from "../runtime/native-timers";
 import { loadTslabDisplay } from "../runtime/tslab-display";
 import { Widgets } from "../widgets/widgets";
+import { Guidance } from "../guidance/guidance";
 import { courseRoot } from "../../course/paths";
 import { formatUncaughtError } from "../../notebook/uncaught";
 import { installInterruptCheck, cleanUpTo } from "../../../lib/step/interrupt";
@@ -69,6 +70,8 @@ export interface HostOptions {
   readonly maxPrintedBytes: number;
   /** A warning to print below the first cell that runs. */
   readonly warning?: string | undefined;
+  /** False if a notebook client has started the kernel from its kernelspec. */
+  readonly isStartedByCourse: boolean;
 }
 
 export class Host {
@@ -78,6 +81,7 @@ export class Host {
   readonly #modules: CellModules;
   readonly #runner: CellRunner;
   readonly #maxPrintedBytes: number;
+  readonly #guidance: Guidance;
   readonly #history = new History();
   readonly #sessionId = randomUUID();
   readonly #widgets = new Widgets((parent, type, content, metadata) =>
@@ -102,7 +106,8 @@ export class Host {
    */
   #completePendingReply: (() => void) | undefined;
 
-  constructor({ root, port, compiler, shared, maxPrintedBytes, warning }: HostOptions) {
+  constructor({ root, port, compiler, shared, maxPrintedBytes, warning, isStartedByCourse }: HostOptions) {
+    this.#guidance = new Guidance(isStartedByCourse);
     this.#warning = warning;
     this.#port = port;
     this.#maxPrintedBytes = maxPrintedBytes;
@@ -317,7 +322,9 @@ export class Host {
     this.#publishStatus(header, "busy");
     if (!silent) this.#publish(header, "execute_input", { code, execution_count: count });
     const widgets = this.#widgets.outputsOf(request.message, count);
+    const guidance = silent ? undefined : this.#guidance.of(code, metadata);
     const publish: CellExecutionOptions["publish"] = (parent, type, outputContent) => {
+      guidance?.notice(outputContent["data"]);
       if (!widgets?.intercept(type, outputContent)) this.#publish(parent, type, outputContent);
     };
     const print: CellExecutionOptions["print"] = (parent, name, text) => {
@@ -340,7 +347,10 @@ export class Host {
     }
     this.#recordRun(metadata["cellId"], cell, rerunOf !== undefined);
     const running = this.#start(request, cell);
-    runInCell(cell, () => this.#settleWhenDone(running, this.#run(code, count, rerunOf !== undefined)));
+    runInCell(cell, () => {
+      const state = this.#run(code, count, rerunOf !== undefined);
+      this.#settleWhenDone(running, guidance?.follow(state, cell) ?? state);
+    });
   }
 
   /** Compiles a cell and runs its synchronous part. */

@@ -16,9 +16,13 @@ const markdownOutputState = (text: string): Fields => ({ outputs: [displayOutput
 function formatVerdict({ answer, confidence }: Prediction, solution: PredictionSolution | null): string {
   const choice = currentChoiceText(String(answer), solution);
   const said = `You predicted: **${choice}**, ${Math.round(confidence * 100)}% sure.`;
-  if (solution === null) return said;
-  const verdict = choice === solution.right ? "**That is right.**" : `The answer is: **${solution.right}**.`;
-  return `${said} ${verdict}\n\n${solution.why}`;
+  return solution === null ? said : `${said} ${verdictOn(choice, solution)}`;
+}
+
+/** Whether a choice is right, why, and where the chapter goes on, in Markdown. */
+export function verdictOn(choice: string, { right, why }: PredictionSolution): string {
+  const verdict = choice === right ? "**That is right.**" : `The answer is: **${right}**.`;
+  return `${verdict}\n\n${why}\n\n*The chapter goes on under the next heading. If its cells are hidden, open them now.*`;
 }
 
 /**

@@ -29,7 +29,7 @@ const complete: Machine = {
   read(path) {
     if (path === join(root, "package-lock.json")) return lock;
     if (path === join(root, "node_modules/.package-lock.json")) return installed;
-    return path === kernelspec ? `{ "metadata": { "distlab": { "root": "${root}" } } }` : undefined;
+    return path === kernelspec ? `{ "argv": ["/opt/node", "launcher.js"], "metadata": { "distlab": { "root": "${root}" } } }` : undefined;
   },
   whyUnwritable: () => undefined,
   whyPortTaken: () => Promise.resolve(undefined),
@@ -179,6 +179,13 @@ describe("what is optional: a dash, what needs it, and exit code 0", () => {
       { read: (path) => complete.read(path)?.replace(root, "/srv/other") },
       "kernelspec",
       "another clone",
+      "distlab jupyter install",
+    ],
+    [
+      "a kernelspec that does not start",
+      { run: (program, args) => (program === "/opt/node" ? undefined : complete.run(program, args)) },
+      "kernelspec",
+      "/opt/node",
       "distlab jupyter install",
     ],
     [

@@ -1,8 +1,8 @@
 /** `distlab jupyter`: install, again, remove; the kernelspec itself is tested with the kernel. */
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { basename, dirname, join } from "node:path";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { commandLine } from "./fakes";
 
 function dataFolder(): string {
@@ -20,7 +20,7 @@ test.each([["remove"], ["install", "--remove"]])("what install has written, %s t
   expect(first).toMatchObject({ exitCode: 0, error: "" });
   expect(first.out).toContain('Installed the kernel "tslab"');
   const { argv } = JSON.parse(readFileSync(path, "utf8")) as { argv: string[] };
-  expect(argv[0]).toBe(process.execPath);
+  expect(realpathSync(argv[0]!)).toBe(realpathSync(process.execPath));
   expect((await type("install", "--dir", dir)).out).toContain("installed already");
   expect((await type(...remove, "--dir", dir)).out).toContain("Removed");
   expect(existsSync(path)).toBe(false);
@@ -52,4 +52,14 @@ test("jupyter alone, and with a word that it does not know, is wrong usage", asy
     exitCode: 2,
     error: expect.stringContaining("Did you mean install?") as string,
   });
+});
+
+test("the kernelspec names the link to Node that is on the PATH, which outlasts an upgrade", async () => {
+  const dir = dataFolder();
+  symlinkSync(dirname(process.execPath), join(dir, "bin"), "junction");
+  vi.stubEnv("PATH", join(dir, "bin"));
+  onTestFinished(() => void vi.unstubAllEnvs());
+  await type("install", "--dir", dir);
+  const { argv } = JSON.parse(readFileSync(join(dir, "kernels/tslab/kernel.json"), "utf8")) as { argv: string[] };
+  expect(argv[0]).toBe(join(dir, "bin", basename(process.execPath)));
 });

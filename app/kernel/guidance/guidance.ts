@@ -1,0 +1,72 @@
+/**
+ * Does for any notebook client what the course's page does by itself: it marks and records the answers that a reader
+ * writes into a cell (`mine`), and says which cells to run first. It needs no widgets, so it also serves VS Code.
+ */
+import { predictMime } from "../../notebook/display";
+import { isObject, type JsonObject } from "../../notebook/json";
+import { readPrediction } from "../../notebook/prediction";
+import type { Message } from "../protocol/messages";
+import type { CellExecution } from "../runtime/cell-execution";
+import type { ExecutionState, Outcome } from "../runtime/cell-runner";
+import { markPrediction, recordPractice, type WrittenAnswer } from "./written-answers";
+
+/** `practise` shows the reader's answers under this type. */
+const answersMime = "application/vnd.distlab.answers+json";
+
+export interface GuidedRun {
+  /** Takes note of the MIME bundle of one of the cell's outputs. */
+  notice(data: unknown): void;
+  /** The cell's state, made to wait for what there is to add. */
+  follow(state: ExecutionState, cell: CellExecution): ExecutionState;
+}
+
+export class Guidance {
+  /** The code of the cells that have run without an error. */
+  readonly #ranCode = new Set<string>();
+
+  /** @param isStartedByCourse whether one of the course's programs, such as `distlab run`, has started the kernel */
+  constructor(private readonly isStartedByCourse: boolean) {}
+
+  /** Undefined for the course's own clients. The page sends `repeats`, and the commands send no cell's id. */
+  of(code: string, metadata: Message["metadata"]): GuidedRun | undefined {
+    if ("repeats" in metadata || (this.isStartedByCourse && !("cellId" in metadata))) return undefined;
+    const markings: (() => Promise<string>)[] = [];
+    return {
+      notice(data) {
+        if (!isObject(data)) return;
+        const [question, answers] = [readPrediction(data[predictMime]), data[answersMime] as unknown];
+        if (question !== null && question.mine !== null)
+          markings.push(() => markPrediction(question, question.mine!, metadata as JsonObject));
+        if (Array.isArray(answers)) markings.push(() => recordPractice(answers as WrittenAnswer[]));
+      },
+      follow: (state, cell) => {
+        if (state.kind === "failed") return this.#withAdvice(state, code, metadata["cellId"]);
+        const mark = async (): Promise<void> => {
+          this.#ranCode.add(code);
+          for (const marking of markings) {
+            // oxlint-disable-next-line no-await-in-loop -- they change the same files
+            const text = await marking().catch((error) => `Your answers could not be read or saved: ${String(error)}`);
+            if (text !== "") cell.display({ data: { "text/markdown": text, "text/plain": text } }, false);
+          }
+        };
+        if (state.kind === "waiting") return { ...state, promise: state.promise.then(mark) };
+        const promise = mark();
+        return markings.length === 0 ? state : { kind: "waiting", promise, succeed: () => state, fail: () => state };
+      },
+    };
+  }
+
+  /** Begins an error about unknown names with the cells that declare them. */
+  #withAdvice(failure: Outcome & { readonly kind: "failed" }, code: string, cellId: unknown): ExecutionState {
+    const { error } = failure;
+    const names = error.evalue.match(/(?<=(?:Cannot find name(?:space)?|shorthand property) ')[^']+/g);
+    if (error.ename !== "TypeScriptError" || names === null) return failure;
+    const traceback = [...error.traceback];
+    // The analysis of dependencies has a parser, which would delay the kernel's start.
+    const promise = import("./cells-above").then(({ adviceOnCellsAbove }) =>
+      traceback.unshift(...adviceOnCellsAbove({ code, cellId, names }, this.#ranCode)),
+    );
+    const outcome = (): Outcome => ({ ...failure, error: { ...error, traceback } });
+    return { kind: "waiting", promise, succeed: outcome, fail: outcome };
+  }
+}

@@ -82,10 +82,11 @@ function printSummary(
     out.line(`${path}: both copies had one; ${resolution}. The other is in ${displayPath(context, backupPath)}`);
   }
   for (const path of unreadable) error.line(`${join(folder, path)} is damaged and was left out`);
-  const { ran: cellsRun, predictions, exercises } = importedRecords;
+  const { ran: cellsRun, predictions, exercises, practice } = importedRecords;
   const records = [
     ...(cellsRun > 0 ? [`${formatCount(cellsRun, "cell")} run`] : []),
     ...(predictions > 0 ? [formatCount(predictions, "prediction")] : []),
+    ...(practice > 0 ? [formatCount(practice, "practice answer")] : []),
     ...(exercises > 0 ? [`points of ${formatCount(exercises, "exercise")}`] : []),
   ];
   if (records.length > 0) out.line(`Progress: ${records.join(", ")}`);

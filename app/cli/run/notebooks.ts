@@ -1,9 +1,10 @@
 /** Finds, reads and writes the notebooks of `distlab run`. */
-import { existsSync, readdirSync, statSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { basename, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { decodeUtf8 } from "../../work/disk/encoding";
 import { digest, writeAtomically } from "../../work/disk/files";
+import { courseMetadataOf } from "../../notebook/json";
 import { formatNotebook, parseNotebook } from "../../notebook/nbformat";
 import type { Notebook } from "../../notebook/nbformat";
 import { inReadingOrder } from "../../course/reading-order";
@@ -35,6 +36,15 @@ export function allNotebooks(root: string): string[] {
   return inReadingOrder(notebooks).map((name) => join(folder, name));
 }
 
+/** Whether a notebook's metadata has its file's name as the id, as a chapter's has and a renamed copy's has not. */
+function isChapter(path: string): boolean {
+  try {
+    return courseMetadataOf(parseNotebook(readFileSync(path, "utf8")))["id"] === basename(path, extension);
+  } catch {
+    return false;
+  }
+}
+
 /** Resolves a path, a chapter's name or its number to a file, in the `learner` folder first. @throws UsageError */
 export function findNotebook(arg: string, { root, learner, cwd }: Context): string {
   const path = resolve(cwd, arg);
@@ -43,7 +53,9 @@ export function findNotebook(arg: string, { root, learner, cwd }: Context): stri
   const idOf = (chapter: string) => basename(chapter, extension);
   const stem = basename(arg, extension);
   const number = /^\d+$/.test(stem) ? stem.padStart(2, "0") : undefined;
-  const match = chapters.find((chapter) => idOf(chapter) === stem || idOf(chapter).split("-")[0] === number);
+  const numbered = [root, learner].flatMap(allNotebooks).map(idOf).filter((id) => id.split("-")[0] === number);
+  const chapterId = numbered.find((id) => isChapter(join(root, "notebooks", id + extension))) ?? numbered[0];
+  const match = chapters.find((chapter) => idOf(chapter) === (chapterId ?? stem));
   if (match !== undefined && !arg.includes("/")) return match;
   const suggestion = nearest(stem, chapters.map(idOf));
   const remedy = suggestion === undefined ? "distlab list names the chapters." : `Did you mean ${suggestion}?`;

@@ -1,5 +1,5 @@
 /** An exercise with stages, as the library checks it. */
-import { mkdtempSync, rmSync, symlinkSync } from "node:fs";
+import { cpSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
@@ -10,8 +10,9 @@ import { fromCell, grading, root as course } from "./both-ways";
 import { addTally, forgetful, id, solution, stub } from "./tally";
 
 const root = mkdtempSync(join(tmpdir(), "distlab-stages-"));
-for (const name of ["lib", "node_modules", "package.json"])
+for (const name of ["lib", "node_modules"])
   symlinkSync(join(course, name), join(root, name), "junction");
+cpSync(join(course, "package.json"), join(root, "package.json"));
 addTally(root);
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 

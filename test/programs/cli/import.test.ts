@@ -307,6 +307,12 @@ describe("a file of saved work, from the course in a browser", () => {
     expect([exitCode, out.trim().split("\n")]).toEqual([0, [expect.stringContaining(sentence)]]);
   });
 
+  test("practice answers are counted", async () => {
+    const attempt = { id: "15-raft-log/next-leader", answer: ["A"], isRight: true, isInRound: true, at };
+    write("work.json", work({ ".distlab/practice.json": JSON.stringify({ first: attempt }) }));
+    expect((await type("import", "work.json")).out.trim()).toBe("Progress: 1 practice answer");
+  });
+
   test("earlier texts of answers are among the earlier versions afterwards", async () => {
     const former = { [id]: [{ at, content: "export const first = 1;\n" }], "../../x": [{ at, content: "" }] };
     write("work.json", work({ ".distlab/kept-answers.json": JSON.stringify(former) }));

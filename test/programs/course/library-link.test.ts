@@ -67,7 +67,7 @@ describe("the library's name in a learner's folder", () => {
     // pnpm's way.
     file("mine/node_modules/.pnpm/distlab/index.js", "module.exports = 'of pnpm';");
     rmSync(join(learner, "node_modules/distlab"), { recursive: true });
-    symlinkSync(".pnpm/distlab", join(learner, "node_modules/distlab"));
+    symlinkSync(".pnpm/distlab", join(learner, "node_modules/distlab"), "junction");
     linkLibrary({ course: join(top, "global/distlab-course"), learner });
     expect(found()).toContain("of pnpm");
   });

@@ -12,7 +12,8 @@ const chapter = "05-two-generals";
 function courseWith(lineEnd: string): string {
   const root = mkdtempSync(join(tmpdir(), "distlab-line-ends-"));
   onTestFinished(() => rmSync(root, { recursive: true }));
-  for (const name of ["lib", "node_modules", "package.json"]) symlinkSync(join(repository, name), join(root, name));
+  for (const name of ["lib", "node_modules"]) symlinkSync(join(repository, name), join(root, name), "junction");
+  cpSync(join(repository, "package.json"), join(root, "package.json"));
   for (const folder of [`test/exercises/${chapter}`, `solutions/${chapter}`]) {
     cpSync(join(repository, folder), join(root, folder), { recursive: true });
     for (const name of readdirSync(join(root, folder))) {

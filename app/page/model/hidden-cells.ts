@@ -8,12 +8,12 @@ import { questionOf, type Question } from "../../notebook/prediction";
 
 const beginsSection = (cell: Cell): boolean => cell.kind === "markdown" && /^\s*#{1,3}\s/.test(cell.source);
 
-/** Whether a text ends with a question that the result of the next cell answers. */
+/** Whether a text ends with a question that the next cell answers, in words or by its result. */
 const endsWithQuestion = (cell: Cell, next: Cell | undefined): boolean =>
   cell.kind === "markdown" &&
   cell.source.trimEnd().endsWith("?") &&
   next !== undefined &&
-  next.outputs.length > 0 &&
+  (next.kind === "markdown" || next.outputs.length > 0) &&
   questionOf(next) === null &&
   exerciseOf(next) === null;
 

@@ -11,6 +11,8 @@ export interface LessonPart {
   readonly instructions: string;
   /** A task for students who finish early, shown with the countdown. */
   readonly extraTask?: string;
+  /** How many sections the part goes through. Default 1. */
+  readonly sectionCount?: number;
   /** The chapter and anchor to show. A break has none. */
   readonly target?: { readonly chapter: string; readonly place: ChapterAnchor };
 }
@@ -30,6 +32,7 @@ export const lesson: readonly LessonPart[] = [
     startMinute: 5,
     title: "An id for each request",
     instructions: "Count the hands twice: for the 1,000 runs, and in the next section for the crash.",
+    sectionCount: 2,
     target: { chapter: generals, place: { cell: "predict-once" } },
   },
   {
@@ -83,12 +86,16 @@ export const lesson: readonly LessonPart[] = [
 export const formatLessonAnchor = (anchor: ChapterAnchor): string =>
   "section" in anchor ? `section-${anchor.section}` : `cell-${anchor.cell}`;
 
-/** The part being presented: the one at the chapter's last anchor reached. Undefined outside the lesson. */
+/** The part being presented: the one at the last anchor reached, unless its sections are over. */
 export const partAt = (chapter: string, reachedAnchors: readonly string[]): LessonPart | undefined =>
   reachedAnchors
-    .flatMap((anchor) =>
-      lesson.filter(({ target }) => target?.chapter === chapter && formatLessonAnchor(target.place) === anchor),
-    )
+    .flatMap((anchor, index) => {
+      const sectionsSince = reachedAnchors.slice(index + 1).filter((later) => later.startsWith("section-")).length;
+      return lesson.filter(
+        ({ target, sectionCount = 1 }) =>
+          target?.chapter === chapter && formatLessonAnchor(target.place) === anchor && sectionsSince < sectionCount,
+      );
+    })
     .at(-1);
 
 export const isLessonStart = (chapter: string, section: string): boolean =>
@@ -101,15 +108,13 @@ export const extraTaskIn = (chapter: string, cells: readonly string[]): string |
     cells.map((cell) => formatLessonAnchor({ cell })),
   )?.extraTask;
 
-/** The next part with an anchor. Breaks are skipped, since they leave the screen unchanged. */
-export const partAfter = (part: LessonPart): LessonPart | undefined =>
-  lesson.find(({ startMinute, target }) => startMinute > part.startMinute && target !== undefined);
+export const partAfter = (part: LessonPart): LessonPart | undefined => lesson[lesson.indexOf(part) + 1];
 
-export const endMinuteOf = (part: LessonPart): number =>
-  lesson.find(({ startMinute }) => startMinute > part.startMinute)?.startMinute ?? lessonMinutes;
+export const endMinuteOf = (part: LessonPart): number => partAfter(part)?.startMinute ?? lessonMinutes;
 
-/** Whole minutes behind the plan; negative if ahead. */
+/** Whole minutes behind the plan; negative if ahead. A part may stay on the wall during the break after it. */
 export function minutesLate(part: LessonPart, minutes: number): number {
-  const end = partAfter(part)?.startMinute ?? lessonMinutes;
+  const next = partAfter(part);
+  const end = endMinuteOf(next !== undefined && next.target === undefined ? next : part);
   return minutes < part.startMinute ? -Math.floor(part.startMinute - minutes) : Math.max(0, Math.floor(minutes - end));
 }

@@ -6,31 +6,31 @@ import { namespacedKey } from "../state/storage/namespaced-key";
 import { awaitsPrediction, skipQuestion } from "../state/course/predictions";
 import { InlineMarkdown } from "./inline-markdown";
 
-/**
- * Returns the votes for each choice, and a setter. They are in session storage, so that they survive a reload but not
- * the closing of the tab.
- */
-function useVoteCounts({
-  id,
-  choices,
-}: Pick<Question, "id" | "choices">): readonly [readonly number[], (index: number, votes: number) => void] {
+/** The hands for each choice: in the first count, and in the second if the room has voted again. */
+type Counts = readonly (readonly number[])[];
+
+/** The counts are in session storage, so that they survive a reload but not the closing of the tab. */
+function useCounts({ id, choices }: Pick<Question, "id" | "choices">): readonly [Counts, (counts: Counts) => void] {
   const storageKey = namespacedKey(`hands:${id}`);
-  const loadVotes = (): readonly number[] => {
-    const storedCounts = (sessionStorage.getItem(storageKey) ?? "").split(",");
-    return choices.map((_, index) => Number(storedCounts[index]) || 0);
+  const [counts, setCounts] = useState<Counts>(() =>
+    (sessionStorage.getItem(storageKey) ?? "")
+      .split(";")
+      .map((count) => choices.map((_, index) => Number(count.split(",")[index]) || 0)),
+  );
+  const save = (next: Counts): void => {
+    setCounts(next);
+    sessionStorage.setItem(storageKey, next.join(";"));
   };
-  const [votes, setVotes] = useState(loadVotes);
-  const setVoteCount = (index: number, voteCount: number): void => {
-    const nextVotes = votes.with(index, Math.max(0, voteCount));
-    setVotes(nextVotes);
-    sessionStorage.setItem(storageKey, nextVotes.join(","));
-  };
-  return [votes, setVoteCount];
+  return [counts, save];
 }
 
-/** Moves the focus to the next choice's count when Enter is pressed. */
-function onEnter({ key, currentTarget }: KeyboardEvent & { readonly currentTarget: HTMLInputElement }): void {
-  if (key === "Enter") currentTarget.closest("li")?.nextElementSibling?.querySelector("input")?.focus();
+/** Moves the focus to the next choice in the same count when Enter is pressed, and from the last to *Count again*. */
+function onEnter(event: KeyboardEvent & { readonly currentTarget: HTMLInputElement }, round: number): void {
+  if (event.key !== "Enter") return;
+  event.preventDefault();
+  const row = event.currentTarget.closest("li")!;
+  const next = row.nextElementSibling?.querySelectorAll("input")[round];
+  (next ?? row.closest(".hands")!.querySelector<HTMLElement>(":scope > button"))?.focus();
 }
 
 /** The choices with their vote counts. Those in `right` are marked. */
@@ -38,34 +38,48 @@ export function HandCounts({
   right,
   ...question
 }: Pick<Question, "id" | "choices"> & { right: readonly string[] }): JSX.Element {
-  const [votes, setVoteCount] = useVoteCounts(question);
-  const totalVotes = votes.reduce((sum, voteCount) => sum + voteCount, 0);
+  const [counts, setCounts] = useCounts(question);
+  const setHands = (round: number, index: number, hands: number): void =>
+    setCounts(counts.with(round, counts.at(round)!.with(index, hands)));
+  const mostHands = Math.max(1, ...counts.flat());
   return (
-    <ul class="hands">
-      {question.choices.map((choice, index) => (
-        <li key={choice} class={right.includes(choice) ? "is-right" : ""}>
-          <button
-            type="button"
-            onClick={() => setVoteCount(index, votes[index]! + 1)}
-            aria-label={`Add a hand to: ${choice}`}
-          >
-            <b>{index + 1}.</b> <InlineMarkdown text={choice} />
-          </button>
-          <input
-            type="text"
-            inputmode="numeric"
-            maxLength={4}
-            placeholder="0"
-            aria-label={`Hands for: ${choice}`}
-            value={votes[index] || ""}
-            onFocus={({ currentTarget }) => currentTarget.select()}
-            onInput={({ currentTarget }) => setVoteCount(index, Number(currentTarget.value.replaceAll(/\D/g, "")))}
-            onKeyDown={onEnter}
-          />
-          <meter min={0} max={Math.max(1, totalVotes)} value={votes[index] ?? 0} aria-hidden="true" />
-        </li>
-      ))}
-    </ul>
+    <div class="hands" data-question={question.id}>
+      <ul>
+        {question.choices.map((choice, index) => (
+          <li key={choice} class={right.includes(choice) ? "is-right" : ""}>
+            <button type="button" onClick={() => setHands(-1, index, counts.at(-1)![index]! + 1)} aria-label={`Add a hand to: ${choice}`}>
+              <b>{index + 1}.</b> <InlineMarkdown text={choice} />
+            </button>
+            <span class="hands-bars" aria-hidden="true">
+              {counts.map((count, round) => <i key={round} style={{ width: `${(100 * count[index]!) / mostHands}%` }} />)}
+            </span>
+            <span class="hands-numbers">
+              {counts.map((count, round) => (
+                <input
+                  key={round}
+                  type="text"
+                  inputmode="numeric"
+                  maxLength={4}
+                  placeholder="0"
+                  aria-label={`${round === 0 ? "Hands" : "Second count"} for: ${choice}`}
+                  value={count[index] || ""}
+                  onFocus={({ currentTarget }) => currentTarget.select()}
+                  onInput={({ currentTarget }) => setHands(round, index, Number(currentTarget.value.replaceAll(/\D/g, "")))}
+                  onKeyDown={(event) => onEnter(event, round)}
+                />
+              ))}
+            </span>
+          </li>
+        ))}
+      </ul>
+      {counts.length > 1 ? (
+        <p>First count (pale), then second</p>
+      ) : right.length > 0 ? null : (
+        <button type="button" onClick={() => setCounts([...counts, question.choices.map(() => 0)])}>
+          Count again
+        </button>
+      )}
+    </div>
   );
 }
 

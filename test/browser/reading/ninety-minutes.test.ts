@@ -42,6 +42,8 @@ const faultsOnTheWall = `(() => {
 
 test("the ninety minutes: each link opens its step, in large letters, without answers", async () => {
   const page = await context.newPage();
+  // A room reaches the course over plain HTTP, where a page lacks this function.
+  await page.addInitScript("delete Crypto.prototype.randomUUID");
   const faults: string[] = [];
   page.on("pageerror", (error) => faults.push(error.message));
   const links = linksIn(planOf("Ninety minutes"));

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { formatLessonAnchor, endMinuteOf, lesson, minutesLate, partAt } from "../../../app/page/model/lesson";
+import { formatLessonAnchor, endMinuteOf, lesson, minutesLate, partAfter, partAt } from "../../../app/page/model/lesson";
 import { mainPathOf } from "../../../app/notebook/deeper";
 import { readNotebook } from "../../../app/notebook/notebook";
 import { presentationStepsOf, type PresentationStep } from "../../../app/page/model/presentation-steps";
@@ -99,6 +99,8 @@ test("the presenter's notes have the same ninety minutes", () => {
 test("a lesson is late when a part goes on beyond its minutes; a break counts with the part before it", () => {
   const exercise = partAt("05-two-generals", ["section-one-row", "cell-task-idempotent-receiver"])!;
   expect([17, 20, 59, 60.5, 63].map((minutes) => minutesLate(exercise, minutes))).toEqual([-3, 0, 0, 0, 3]);
+  expect(partAfter(exercise)?.title).toBe("Break");
+  expect(partAt("15-raft-log", ["section-one-seat", "section-later"])).toBeUndefined();
   expect(partAt("07-clocks", ["section-one-row"])).toBeUndefined();
 });
 

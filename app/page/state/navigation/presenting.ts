@@ -32,6 +32,8 @@ export interface PresentationState {
   readonly steps: readonly string[];
   /** The chapter's anchors up to the current one: "section-one-row", "cell-bad-day". */
   readonly reached: readonly string[];
+  /** The generated problems that the section shows, each as the fragment of its link. */
+  readonly problems: readonly string[];
   /**
    * The section's questions, each with its correct answer (`right`) and explanation (`why`), for the presenter only.
    */

@@ -3,6 +3,7 @@ import { useComputed } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { ErrorMark } from "../../model/errors";
+import { isIntroducedCode } from "../../model/presentation-steps";
 import { checkCellLabel, exerciseOf } from "../../../notebook/exercise";
 import { otherVersionOf } from "../../../notebook/merge";
 import type { Cell } from "../../../notebook/notebook";
@@ -72,11 +73,11 @@ function FoldButton({
   );
 }
 
-/** The fold's label in presentation mode, where code is folded if it is long or has a drawing below it. */
-function presentationFoldLabel(cell: Cell): string | null {
+/** The fold's label in presentation mode, for code that is long or has a drawing below it, and is not introduced. */
+function presentationFoldLabel(cell: Cell, cells: readonly Cell[]): string | null {
   const isLong = cell.source.trim().split("\n").length > 3;
   const hasDrawing = cell.outputs.some((output) => "data" in output && "image/svg+xml" in output.data);
-  return presenting.value && (isLong || hasDrawing) && !isPredictionCell(cell) ? "Code" : null;
+  return presenting.value && (isLong || hasDrawing) && !isPredictionCell(cell) && !isIntroducedCode(cell, cells) ? "Code" : null;
 }
 
 interface CellBarProperties {
@@ -132,7 +133,7 @@ function useFolding(chapter: OpenChapter, cell: Cell, checkedExerciseId: string 
     () => checkedExerciseId !== null && gradedExercises.value.has(checkedExerciseId),
   ).value;
   // Not recomputed on edits, so that a cell does not fold while the teacher types in it.
-  const presentationLabel = useMemo(() => presentationFoldLabel(cell), [presenting.value]);
+  const presentationLabel = useMemo(() => presentationFoldLabel(cell, document.cells), [presenting.value]);
   const warning = spoilerWarning(cell);
   const summary = isExerciseCheck ? checkCellLabel(cell) : (warning ?? foldLabelOf(cell) ?? presentationLabel);
   // "Show all code" does not reveal spoilers.

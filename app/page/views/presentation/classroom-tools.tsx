@@ -2,32 +2,59 @@
 import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { renderSVG } from "uqr";
+import { hasPage } from "../../../course/notebook-ids";
 import { extraTaskIn, isLessonStart } from "../../model/lesson";
 import type { PresentationStep } from "../../model/presentation-steps";
+import { roomAddress } from "../../model/room-address";
 import { publicAddress } from "../../state/sharing/copy-link";
 import { namespacedKey } from "../../state/storage/namespaced-key";
 import { route } from "../../state/navigation/route";
+import { cellIdOf, findBlocks, isShown, problemsIn } from "./blocks";
 
 /** A longer URL makes the QR code too dense to scan from a seat. */
 const maxAddressLength = 200;
+const maxProblemLength = 500;
 
-function QrCode({ address }: { address: string }): JSX.Element {
-  const url = /^https?:\/\//i.test(address) ? address : `https://${address}`;
-  const svg = renderSVG(url, { ecc: "M", border: 4 });
+interface Properties {
+  readonly chapter: string;
+  /** The chapter's title. */
+  readonly title: string;
+  readonly step: PresentationStep;
+}
+
+/** The page and fragment of what is on the wall: its problem or prediction if it has one, or else its first cell. */
+function placeOnWall(chapter: string): string {
+  const blocks = findBlocks().filter(isShown);
+  const [problem] = problemsIn(blocks);
+  if (problem !== undefined && problem.length <= maxProblemLength) return `index.html#${problem}`;
+  if (!hasPage(chapter)) return "";
+  const cell = cellIdOf(blocks.find((block) => block.querySelector(".predict") !== null) ?? blocks[0]);
+  return `${chapter}.html${cell === undefined ? "" : `#cell-${cell}`}`;
+}
+
+function QrCode({ url }: { url: string }): JSX.Element {
+  const svg = renderSVG(url, { ecc: url.length > maxAddressLength ? "L" : "M", border: 4 });
   return <img alt={`QR code for ${url}`} src={`data:image/svg+xml,${encodeURIComponent(svg)}`} />;
 }
 
 /**
- * The slide with the course's URL, which opens by itself at the start if the URL is known. The teacher can type another
- * URL, which this browser remembers.
+ * The slide with the course's URL and a QR code of what is on the wall. It opens by itself at the start if the URL is
+ * known. The teacher can type another URL, which this browser remembers.
  */
-function AddressSlide({ isAtStart }: { isAtStart: boolean }): JSX.Element {
+function AddressSlide({ chapter, title, step }: Properties): JSX.Element {
   const storageKey = namespacedKey("room-address");
   const [customAddress, setCustomAddress] = useState(() => localStorage.getItem(storageKey) || null);
   const address = (customAddress ?? publicAddress() ?? "").trim();
   const dialog = useRef<HTMLDialogElement>(null);
+  const [place, setPlace] = useState("");
+  const url = roomAddress(address, place);
+  const show = (): void => {
+    setPlace(placeOnWall(chapter));
+    dialog.current?.showModal();
+  };
   useLayoutEffect(() => {
-    if (isAtStart && address !== "") dialog.current?.showModal();
+    const isAtStart = route.value.cell === null && (step.slug === "" || isLessonStart(chapter, step.slug));
+    if (isAtStart && address !== "") show();
   }, []);
   const onKey = (event: KeyboardEvent): void => {
     event.stopPropagation();
@@ -39,12 +66,13 @@ function AddressSlide({ isAtStart }: { isAtStart: boolean }): JSX.Element {
   };
   return (
     <>
-      <button type="button" class="small" onClick={() => dialog.current?.showModal()}>
+      <button type="button" class="small" onClick={show}>
         Address
       </button>
       <dialog class="address-slide" aria-label="The course's address" ref={dialog} onKeyDown={onKey}>
         <p>{address === "" ? "Where do your learners find the course?" : address.replaceAll(/^https:\/\/|\/$/g, "")}</p>
-        {address === "" ? null : <QrCode address={address} />}
+        <h2>{step.slug === "" ? title : `${title} › ${step.title}`}</h2>
+{url === null ? null : <QrCode url={url} />}
         <div>
           <input
             type="text"
@@ -89,7 +117,7 @@ function Countdown({ extraTask }: { extraTask: string | undefined }): JSX.Elemen
         onChange={({ currentTarget }) => saveEndTime(Date.now() + 60_000 * Number(currentTarget.value))}
       >
         <option>Countdown</option>
-        {[1, 2, 3, 5, 10, 15, 20, 30, 45].map((minutes) => (
+        {[1, 2, 3, 5, 10, 15, 20, 25, 30, 35, 40, 45, 60].map((minutes) => (
           <option key={minutes} value={minutes}>
             {minutes} min
           </option>
@@ -115,12 +143,11 @@ function Countdown({ extraTask }: { extraTask: string | undefined }): JSX.Elemen
   );
 }
 
-export function ClassroomTools({ chapter, step }: { chapter: string; step: PresentationStep }): JSX.Element {
-  const isAtStart = route.value.cell === null && (step.slug === "" || isLessonStart(chapter, step.slug));
+export function ClassroomTools({ chapter, title, step }: Properties): JSX.Element {
   return (
     <>
       <Countdown extraTask={extraTaskIn(chapter, step.cells)} />
-      <AddressSlide isAtStart={isAtStart} />
+      <AddressSlide {...{ chapter, title, step }} />
     </>
   );
 }

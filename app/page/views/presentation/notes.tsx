@@ -5,6 +5,9 @@ import { endMinuteOf, lesson, minutesLate, partAfter, partAt, type LessonPart } 
 import { InlineMarkdown } from "../../output/inline-markdown";
 import { namespacedKey } from "../../state/storage/namespaced-key";
 import { openPresentationChannel, type PresentationState } from "../../state/navigation/presenting";
+import { lazyComponent } from "../common/lazy-component";
+
+const ProblemAnswer = lazyComponent(async () => (await import("./problem-answer")).ProblemAnswer);
 
 /**
  * Returns the state of the tab that is presenting, and a function that navigates that tab to a part of the lesson plan.
@@ -61,25 +64,36 @@ function Pace({ delayMinutes }: { delayMinutes: number }): JSX.Element {
 }
 
 function LessonPlan({
-  currentPart,
+  shownPart,
+  isInLesson,
   minutes,
   onGo,
 }: {
-  currentPart: LessonPart | undefined;
+  shownPart: LessonPart | undefined;
+  /** Whether the lesson uses the chapter that is shown. */
+  isInLesson: boolean;
   /** The time since the lesson began. */
   minutes: number;
   /** Navigates the presenting tab to a part of the plan. */
   onGo: (part: LessonPart) => void;
 }): JSX.Element {
+  // A break leaves the wall as it is, so only this window knows of it.
+  const [currentBreak, setBreak] = useState<LessonPart>();
+  useEffect(() => setBreak(undefined), [shownPart]);
+  const goTo = (part: LessonPart): void => {
+    setBreak(part.target === undefined ? part : undefined);
+    onGo(part);
+  };
+  const currentPart = currentBreak ?? shownPart;
   const nextPart = currentPart === undefined ? undefined : partAfter(currentPart);
   return (
-    <details class="notes-plan" open={currentPart !== undefined}>
+    <details class="notes-plan" open={isInLesson}>
       <summary>The ninety-minute plan</summary>
       {currentPart === undefined ? null : (
         <p class="notes-now">
           <Pace delayMinutes={minutesLate(currentPart, minutes)} />
           {nextPart === undefined ? null : (
-            <button type="button" class="primary" onClick={() => onGo(nextPart)}>
+            <button type="button" class="primary" onClick={() => goTo(nextPart)}>
               Next, at minute {nextPart.startMinute}: {nextPart.title}
             </button>
           )}
@@ -91,13 +105,7 @@ function LessonPlan({
             <span>
               {part.startMinute}–{endMinuteOf(part)}
             </span>
-            {part.target === undefined ? (
-              part.title
-            ) : (
-              <button type="button" class="link" onClick={() => onGo(part)}>
-                {part.title}
-              </button>
-            )}
+<button type="button" class="link" onClick={() => goTo(part)}>{part.title}</button>
             {part === currentPart ? <p>{part.instructions}</p> : null}
           </li>
         ))}
@@ -128,7 +136,8 @@ export function Notes(): JSX.Element {
       ) : (
         <>
           <LessonPlan
-            currentPart={partAt(presentation.chapter, presentation.reached)}
+            shownPart={partAt(presentation.chapter, presentation.reached)}
+            isInLesson={lesson.some(({ target }) => target?.chapter === presentation.chapter)}
             minutes={seconds / 60}
             onGo={goTo}
           />
@@ -145,6 +154,7 @@ export function Notes(): JSX.Element {
               </p>
             </section>
           ))}
+          {presentation.problems.map((fragment) => <ProblemAnswer key={fragment} fragment={fragment} />)}
           <ol>
             {presentation.steps.map((title, index) => (
               <li key={`${index} ${title}`} aria-current={index === presentation.step ? "step" : undefined}>

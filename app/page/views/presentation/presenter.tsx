@@ -1,7 +1,7 @@
 /** The presentation toolbar: the current step, navigation by key or clicker, and a button for the notes window. */
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
-import { useEffect, useMemo } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo } from "preact/hooks";
 import { questionOf, predictionSolutionOf } from "../../../notebook/prediction";
 import { presentationStepsOf, type PresentationStep } from "../../model/presentation-steps";
 import type { OpenChapter } from "../../state/chapter/chapter";
@@ -15,6 +15,8 @@ import {
 } from "../../state/navigation/presenting";
 import { navigateTo, setSectionInUrl, route } from "../../state/navigation/route";
 import { lazyComponent } from "../common/lazy-component";
+import { boxOf, findBlocks, problemsIn } from "./blocks";
+import { Clicker } from "./clicker";
 
 const ClassroomTools = lazyComponent(async () => (await import("./classroom-tools")).ClassroomTools);
 
@@ -34,69 +36,6 @@ const isHandledByTarget = ({ target, key }: KeyboardEvent): boolean =>
       : "dialog[open], input, select, textarea, .cm-editor, .player-output",
   ) !== null;
 
-const topOf = (element: Element): number => element.getBoundingClientRect().top;
-
-/** The window's height above the presentation toolbar, in pixels. */
-const visibleHeight = (): number => document.querySelector(".presenter")?.getBoundingClientRect().top ?? innerHeight;
-
-const startedPlayers = new WeakSet<Element>();
-
-/**
- * Starts a player that is on screen and has not been started here before, so that a clicker does not skip its run.
- * Returns whether there was one.
- */
-function startVisiblePlayer(): boolean {
-  for (const player of document.querySelectorAll(".cells .player-output")) {
-    const { top, bottom, height } = player.getBoundingClientRect();
-    if (
-      startedPlayers.has(player) ||
-      height === 0 ||
-      top < 0 ||
-      (bottom > visibleHeight() && top > visibleHeight() / 4)
-    )
-      continue;
-    const view = [...player.querySelectorAll("*")].find(({ shadowRoot }) => shadowRoot !== null)?.shadowRoot;
-    const playButton = view?.querySelector<HTMLButtonElement>('button[aria-label="Play"]:enabled');
-    if (!playButton) continue;
-    startedPlayers.add(player);
-    playButton.click();
-    return true;
-  }
-  return false;
-}
-
-/**
- * Scrolls within a section that is taller than the screen: forwards to the first cell or output that is cut off.
- * Returns false if there is nothing left to scroll.
- */
-function scrollWithinSection(direction: number): boolean {
-  const height = visibleHeight();
-  const [maxDistance, previousScrollY] = [0.85 * height, scrollY];
-  if (direction < 0) {
-    scrollBy({ top: -maxDistance });
-    return scrollY !== previousScrollY;
-  }
-  const cells = [...document.querySelectorAll(".cells [data-cell]")];
-  const cutOffCell = cells.find((cell) => cell.getBoundingClientRect().bottom > height);
-  if (cutOffCell === undefined) return false;
-  // Skip an element that already starts at the top: it is taller than the screen.
-  const nextTop = [cutOffCell, ...cutOffCell.querySelectorAll(".cell-outputs")].map(topOf).find((top) => top > 60);
-  // Scroll no further than the end of the last cell, so that a question stays on screen with its picture.
-  const remainingDistance = Math.max(...cells.map((cell) => cell.getBoundingClientRect().bottom)) - height + 20;
-  scrollBy({ top: Math.min(maxDistance, remainingDistance, (nextTop ?? Infinity) - 20) });
-  return scrollY !== previousScrollY;
-}
-
-/**
- * Reveals the cells that the question in cell `blockerId` hides. A prediction shows its result in place; for a question
- * in a text cell, the page scrolls to make room for the answer.
- */
-function revealAnswer(chapter: OpenChapter, blockerId: string): void {
-  chapter.hiddenCells.skipQuestionIn(blockerId);
-  if (chapter.document.cell(blockerId)?.kind === "markdown")
-    requestAnimationFrame(() => findCellElement(blockerId)?.scrollIntoView());
-}
-
 /** Identifies this tab in messages to and from the notes window. */
 const tabId = String(Math.random());
 
@@ -107,7 +46,7 @@ const tabId = String(Math.random());
 function reachedAnchors(steps: readonly PresentationStep[], stepIndex: number): readonly string[] {
   const isReached = (id: string): boolean => {
     const element = findCellElement(id);
-    return id === route.peek().cell || (element !== null && topOf(element) < innerHeight / 2);
+    return id === route.peek().cell || (element !== null && boxOf(element).top < innerHeight / 2);
   };
   return steps
     .slice(0, stepIndex + 1)
@@ -129,6 +68,7 @@ function presentationStateOf(
     step: stepIndex,
     steps: steps.map(({ title }) => title),
     reached: reachedAnchors(steps, stepIndex),
+    problems: problemsIn(findBlocks()),
     answers: cells.flatMap((cell) => {
       const [question, solution] = [questionOf(cell), predictionSolutionOf(cell)];
       return question === null || solution === null
@@ -152,10 +92,14 @@ function useNotesChannel(chapter: OpenChapter, steps: readonly PresentationStep[
       if (message.kind === "go" && message.wall === tabId)
         navigateTo(presentationAddress(message.chapter, message.place));
     });
-    const events = ["scroll", "focus", "visibilitychange"];
+    // A new problem takes the focus.
+    const events = ["scroll", "focus", "focusin", "keyup", "visibilitychange"];
     for (const event of events) addEventListener(event, sendState);
-    sendState();
+    // It reports at once, and when a problem has loaded.
+    const observer = new ResizeObserver(sendState);
+    observer.observe(document.querySelector(".cells") ?? document.body);
     return () => {
+      observer.disconnect();
       for (const event of events) removeEventListener(event, sendState);
       channel.close();
     };
@@ -167,15 +111,15 @@ function useNotesChannel(chapter: OpenChapter, steps: readonly PresentationStep[
  * the first one on screen.
  */
 function focusVoteInput({ target }: KeyboardEvent): void {
-  const isOnScreen = (row: Element): boolean => topOf(row) > 0 && topOf(row) < innerHeight;
+  const isOnScreen = (row: Element): boolean => boxOf(row).top > 0 && boxOf(row).top < innerHeight;
   const focusedRow = target instanceof Element ? target.closest(".hands li") : null;
   const row = focusedRow ?? [...document.querySelectorAll(".hands li")].find(isOnScreen);
-  row?.querySelector("input")?.focus();
+  row?.querySelector<HTMLElement>("input:last-of-type")?.focus();
 }
 
 /** Handles the presentation's keys. `advance` gets 1 for forwards and -1 for backwards. */
 function usePresentationKeys(advance: (direction: number) => void): void {
-  useEffect(() => {
+  useLayoutEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       if (event.ctrlKey || event.metaKey || event.altKey || isHandledByTarget(event)) return;
       if (event.key === "Escape") return setPresenting(false);
@@ -189,9 +133,28 @@ function usePresentationKeys(advance: (direction: number) => void): void {
       event.stopPropagation();
       advance(direction);
     };
+    // A narrated run that has the focus leaves an arrow unused after its last sentence, and before its first.
+    const onUnusedKey = (event: KeyboardEvent): void => {
+      const [direction, [origin]] = [directionByKey[event.key], event.composedPath()];
+      const isInRun = event.target instanceof Element && event.target.matches("[data-narrated]");
+      if (direction === undefined || !isInRun || event.defaultPrevented || origin instanceof HTMLInputElement) return;
+      (origin as HTMLElement).blur();
+      advance(direction);
+    };
     addEventListener("keydown", onKey, true);
-    return () => removeEventListener("keydown", onKey, true);
+    addEventListener("keydown", onUnusedKey);
+    return () => {
+      removeEventListener("keydown", onKey, true);
+      removeEventListener("keydown", onUnusedKey);
+    };
   });
+}
+
+function Curtain({ clicker }: { clicker: Clicker }): JSX.Element | null {
+  useEffect(() => clicker.watch(), [clicker]);
+  useEffect(() => clicker.setInUse(true), [route.value]);
+  const top = clicker.curtainTop.value;
+  return top === null ? null : <div class="curtain" style={{ top: `${top}px` }} />;
 }
 
 export function Presenter({ chapter }: { chapter: OpenChapter }): JSX.Element {
@@ -205,13 +168,9 @@ export function Presenter({ chapter }: { chapter: OpenChapter }): JSX.Element {
   );
   const stepIndex = Math.max(0, routeStepIndex);
   const cells = steps[stepIndex]?.cells ?? [];
+  const clicker = useMemo(() => new Clicker(chapter), [chapter]);
   const advance = (direction: number): void => {
-    // The first cell of this step whose unanswered question hides other cells.
-    const blockerId = [...chapter.hiddenCells.hiddenBy.peek().values()].find(
-      (id) => cells.includes(id) && !chapter.hiddenCells.isFoldedAway(id),
-    );
-    if ((direction > 0 && startVisiblePlayer()) || scrollWithinSection(direction)) return;
-    if (direction > 0 && blockerId !== undefined) return revealAnswer(chapter, blockerId);
+    if (clicker.press(direction)) return;
     const step = steps[stepIndex + direction];
     if (step === undefined) return;
     setSectionInUrl(chapter.id, step.slug === "" ? null : step.slug);
@@ -230,6 +189,7 @@ export function Presenter({ chapter }: { chapter: OpenChapter }): JSX.Element {
   return (
     <div class="presenter" role="toolbar" aria-label="Presentation">
       <style>{`[data-presenting] .cells > :not(:is(${visibleCellsSelector}, :has(${visibleCellsSelector}))){display:none}`}</style>
+      <Curtain clicker={clicker} />
       <button type="button" class="small" onClick={() => advance(-1)}>
         Previous
       </button>
@@ -240,7 +200,7 @@ export function Presenter({ chapter }: { chapter: OpenChapter }): JSX.Element {
         Next
       </button>
       <span class="grow" />
-      {steps[stepIndex] && <ClassroomTools chapter={chapter.id} step={steps[stepIndex]} />}
+      {steps[stepIndex] && <ClassroomTools chapter={chapter.id} title={steps[0]!.title} step={steps[stepIndex]} />}
       <button type="button" class="small" onClick={() => open(notesAddress, "distlab-notes", "width=600,height=800")}>
         Notes and clock
       </button>

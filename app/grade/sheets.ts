@@ -155,8 +155,14 @@ export function sheetFiles(options: SheetsOptions): {
     `<h1>Key: ${title}</h1><p>Check that a sheet has the same code as its answers here. ` +
     "Mark each problem all or nothing. Partial credit would reward ticking every box.</p>";
   const files = {
-    "sheets.html": documentOf(title, sheets.map((sheet, index) => sheetHtml(sheet, pages[index]!, pageCount, labelOf(sheet)))),
-    "key.html": documentOf(`Key: ${title}`, [heading, ...sheets.map((sheet) => keyHtml(sheet, labelOf(sheet), options.homepage))]),
+    "sheets.html": documentOf(
+      title,
+      sheets.map((sheet, index) => sheetHtml(sheet, pages[index]!, pageCount, labelOf(sheet))),
+    ),
+    "key.html": documentOf(`Key: ${title}`, [
+      heading,
+      ...sheets.map((sheet) => keyHtml(sheet, labelOf(sheet), options.homepage)),
+    ]),
   };
   return { files, pageCount };
 }

@@ -114,7 +114,15 @@ async function runKernel(
     compilerChannel.port2,
   ]);
   const { Host } = await import("./threads/host");
-  const host = new Host({ root, port: port1, compiler, shared, maxPrintedBytes, warning, isStartedByCourse: parentPipe !== undefined });
+  const host = new Host({
+    root,
+    port: port1,
+    compiler,
+    shared,
+    maxPrintedBytes,
+    warning,
+    isStartedByCourse: parentPipe !== undefined,
+  });
   host.start();
 }
 

@@ -87,7 +87,12 @@ function mergeAttempts(myFields: JsonFields, theirFields: JsonFields, isImported
 
 export interface MergedRecords {
   /** The numbers of run cells, predictions, exercises and practice answers in the other copy's records. */
-  readonly counts: { readonly ran: number; readonly predictions: number; readonly exercises: number; readonly practice: number };
+  readonly counts: {
+    readonly ran: number;
+    readonly predictions: number;
+    readonly exercises: number;
+    readonly practice: number;
+  };
   /** How many predictions lost to a newer answer, how many of those were theirs, and the path of their backup. */
   readonly superseded: { readonly count: number; readonly theirCount: number; readonly backupPath: string } | null;
   /** The paths of the other copy's record files that cannot be parsed. */
@@ -132,7 +137,12 @@ export async function mergeRecords(from: Store, to: Store, importedPaths: Readon
     0,
   );
   return {
-    counts: { ran: ranCount, predictions: Object.keys(predictions).length, exercises: Object.keys(attempts).length, practice: practice.length },
+    counts: {
+      ran: ranCount,
+      predictions: Object.keys(predictions).length,
+      exercises: Object.keys(attempts).length,
+      practice: practice.length,
+    },
     superseded: backupPath === null ? null : { count: superseded.length, theirCount, backupPath },
     damagedPaths,
   };

@@ -23,7 +23,8 @@ function savedCodeCells(cellId: unknown): readonly SavedCell[] {
   const address = /^vscode-notebook-cell:(?:\/\/[^/]*)?(.+)#/.exec(String(cellId))?.[1];
   try {
     // In an address, a path of Windows has a slash before its drive.
-    const path = address === undefined ? process.env["JPY_SESSION_NAME"] : decodeURIComponent(address).replace(/^\/(?=\w:)/, "");
+    const path =
+      address === undefined ? process.env["JPY_SESSION_NAME"] : decodeURIComponent(address).replace(/^\/(?=\w:)/, "");
     const { cells } = JSON.parse(readFileSync(path ?? "", "utf8")) as {
       readonly cells: readonly { id?: string; cell_type: string; source: string | string[] }[];
     };

@@ -46,7 +46,7 @@ export class Guidance {
           for (const marking of markings) {
             // oxlint-disable-next-line no-await-in-loop -- they change the same files
             const text = await marking().catch((error) => `Your answers could not be read or saved: ${String(error)}`);
-            if (text !== "") cell.display({ data: { "text/markdown": text, "text/plain": text } }, false);
+            if (text !== "") cell.display({ data: { "text/markdown": text, "text/plain": text }, metadata: {} }, false);
           }
         };
         if (state.kind === "waiting") return { ...state, promise: state.promise.then(mark) };

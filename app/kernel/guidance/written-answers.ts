@@ -23,7 +23,8 @@ const openRecords = (remarks: Set<string>): ProgressRecords =>
 async function solutionInCourse({ id, choices }: Question): Promise<PredictionSolution | null> {
   const path = join(findCourseFolders().course, "notebooks", `${id.split("/")[0]}.ipynb`);
   const text = await readFile(path, "utf8").catch(() => null);
-  const cell = text === null ? undefined : readNotebook(JSON.parse(text)).cells.find((one) => questionOf(one)?.id === id);
+  const cell =
+    text === null ? undefined : readNotebook(JSON.parse(text)).cells.find((one) => questionOf(one)?.id === id);
   const solution = cell === undefined ? null : predictionSolutionOf(cell);
   return choices.some((choice) => currentChoiceText(choice, solution) === solution?.right) ? solution : null;
 }
@@ -34,7 +35,10 @@ export async function markPrediction(question: Question, answer: string, metadat
   const remarks = new Set<string>();
   const confidence = question.confidence ?? confidencePercentsFor(question.choices.length)[0]! / 100;
   const saved = await openRecords(remarks).predict(question.id, { answer, confidence });
-  const [choice, firstChoice] = [currentChoiceText(answer, solution), currentChoiceText(String(saved.answer), solution)];
+  const [choice, firstChoice] = [
+    currentChoiceText(answer, solution),
+    currentChoiceText(String(saved.answer), solution),
+  ];
   if (firstChoice !== choice || saved.confidence !== confidence)
     remarks.add(`Your first answer stays on record: ${firstChoice}, ${Math.round(100 * saved.confidence)}% sure.`);
   else if (question.confidence === null) remarks.add("Without `confidence`, your answer counts as a guess.");

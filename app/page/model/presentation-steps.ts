@@ -29,10 +29,15 @@ export function presentationStepsOf(notebook: Notebook): readonly PresentationSt
 /** Whether a room should read a cell's code: it has nothing else to show, it is a repair, or the text introduces it. */
 export function isIntroducedCode({ id, source, outputs }: Cell, cells: readonly Cell[]): boolean {
   if (outputs.length === 0 || source.includes("// ←")) return true;
-  const above = cells.slice(0, cells.findIndex((cell) => cell.id === id));
+  const above = cells.slice(
+    0,
+    cells.findIndex((cell) => cell.id === id),
+  );
   const text = above.findLast((cell) => foldLabelOf(cell) === null || cell.outputs.length > 0);
   if (text?.kind !== "markdown") return false;
-  const functions = [...source.matchAll(/^(?:(?:async )?function\*? (\w+)|const (\w+)[^=\n]*= (?:async )?(?:\(|function))/gm)];
+  const functions = [
+    ...source.matchAll(/^(?:(?:async )?function\*? (\w+)|const (\w+)[^=\n]*= (?:async )?(?:\(|function))/gm),
+  ];
   return (
     /:\s*$|\bHere (?:is|are)\b|\bcode\b/.test(text.source) ||
     functions.some(([, declared, assigned]) => new RegExp(`\`${declared ?? assigned}\\b`).test(text.source))

@@ -47,11 +47,17 @@ export function HandCounts({
       <ul>
         {question.choices.map((choice, index) => (
           <li key={choice} class={right.includes(choice) ? "is-right" : ""}>
-            <button type="button" onClick={() => setHands(-1, index, counts.at(-1)![index]! + 1)} aria-label={`Add a hand to: ${choice}`}>
+            <button
+              type="button"
+              onClick={() => setHands(-1, index, counts.at(-1)![index]! + 1)}
+              aria-label={`Add a hand to: ${choice}`}
+            >
               <b>{index + 1}.</b> <InlineMarkdown text={choice} />
             </button>
             <span class="hands-bars" aria-hidden="true">
-              {counts.map((count, round) => <i key={round} style={{ width: `${(100 * count[index]!) / mostHands}%` }} />)}
+              {counts.map((count, round) => (
+                <i key={round} style={{ width: `${(100 * count[index]!) / mostHands}%` }} />
+              ))}
             </span>
             <span class="hands-numbers">
               {counts.map((count, round) => (
@@ -64,7 +70,9 @@ export function HandCounts({
                   aria-label={`${round === 0 ? "Hands" : "Second count"} for: ${choice}`}
                   value={count[index] || ""}
                   onFocus={({ currentTarget }) => currentTarget.select()}
-                  onInput={({ currentTarget }) => setHands(round, index, Number(currentTarget.value.replaceAll(/\D/g, "")))}
+                  onInput={({ currentTarget }) =>
+                    setHands(round, index, Number(currentTarget.value.replaceAll(/\D/g, "")))
+                  }
                   onKeyDown={(event) => onEnter(event, round)}
                 />
               ))}

@@ -12,7 +12,9 @@ const kind = `${chapter}/next-leader`;
 const claims = roundOf(kindOf(kind), 1).map((problem) => mark(problem, []).claim);
 const text = (id: string, source: string): CellSource => ({ id, type: "markdown", source });
 const picture = (height: number): unknown =>
-  shown({ "image/svg+xml": `<svg xmlns="http://www.w3.org/2000/svg" width="300" height="${height}" viewBox="0 0 300 ${height}"><rect width="300" height="${height}"/></svg>` });
+  shown({
+    "image/svg+xml": `<svg xmlns="http://www.w3.org/2000/svg" width="300" height="${height}" viewBox="0 0 300 ${height}"><rect width="300" height="${height}"/></svg>`,
+  });
 const question = { id: `${chapter}/enough`, question: "Are two servers enough?", choices: ["yes", "no"] };
 const cells: readonly CellSource[] = [
   text("title", "# Raft\n\nHere is the rule."),
@@ -70,7 +72,9 @@ test("the room sees each picture and the introduced code whole, and each answer 
 
 test("the walk notices a picture that is cut off or covered", { tags: "release" }, async () => {
   const page = await present("title");
-  await page.addStyleTag({ content: ".output { zoom: 1 !important } .cell-editor { position: relative; z-index: -1 }" });
+  await page.addStyleTag({
+    content: ".output { zoom: 1 !important } .cell-editor { position: relative; z-index: -1 }",
+  });
   expect((await clickThrough(page)).unseen).toEqual(["rule cell-editor 1", "rule shadow-output 2"]);
 });
 

@@ -22,7 +22,11 @@ beforeAll(async () => {
     id,
     distlab: { title: id, exercises: index === 0 ? [exercise] : [] },
     cells: [
-      { id: "title", type: "markdown" as const, source: `# ${id}\n\n[The other chapter](${chapters[1 - index]}.ipynb)` },
+      {
+        id: "title",
+        type: "markdown" as const,
+        source: `# ${id}\n\n[The other chapter](${chapters[1 - index]}.ipynb)`,
+      },
       { id: "code", source: "1 + 1;" },
       ...(index === 0 ? [check] : []),
     ],
@@ -47,7 +51,9 @@ const isOpen = (chapter: string): Promise<void> =>
 const shows = (selector: string, text: string): Promise<void> =>
   tab.until(`$("${selector}").textContent.includes(${JSON.stringify(text)})`);
 const press = (selector: string, name: string): Promise<unknown> =>
-  tab.evaluate(`[...$("${selector}").querySelectorAll("button")].find((one) => one.textContent.trim() === "${name}").click()`);
+  tab.evaluate(
+    `[...$("${selector}").querySelectorAll("button")].find((one) => one.textContent.trim() === "${name}").click()`,
+  );
 
 /** Selects all in an editor, and pastes a text. */
 async function write(selector: string, text: string): Promise<void> {
@@ -71,7 +77,9 @@ const withStorage = (code: string): string => `new Promise((done) => {
 })`;
 
 async function isStored(text: string): Promise<void> {
-  const holdsText = withStorage(`files.getAll().onsuccess = ({ target }) => done(JSON.stringify(target.result).includes("${text}"))`);
+  const holdsText = withStorage(
+    `files.getAll().onsuccess = ({ target }) => done(JSON.stringify(target.result).includes("${text}"))`,
+  );
   await expect.poll(() => tab.evaluate(holdsText), { timeout: 30_000, interval: 300 }).toBe(true);
 }
 
@@ -110,7 +118,9 @@ test("links are followed, an error has its line, an answer is checked, and a rel
 test("none of ten links freezes the storage", { tags: "release" }, () => followLinks(10));
 
 test("a save that does not end says so, until it does", { tags: "release" }, async () => {
-  await tab.evaluate(withStorage("const hold = () => window.isReleased || (files.count().onsuccess = hold); hold(); done();"));
+  await tab.evaluate(
+    withStorage("const hold = () => window.isReleased || (files.count().onsuccess = hold); hold(); done();"),
+  );
   await write(cell, "// held up");
   await shows(".stalled-storage", "Your work is not being saved");
   await shows("[data-save]", "Not saved");

@@ -75,6 +75,8 @@ export async function clickThrough(page: Page, sectionCount = 1, screenshots?: s
   }
   const things = stops.flatMap((stop) => stop.things);
   const seen = new Set(things.filter(([, isSeen]) => isSeen).map(([name]) => name));
-  const unseen = new Set(things.map(([name]) => name).filter((name) => !seen.has(name) && !stops[0]!.above.includes(name)));
+  const unseen = new Set(
+    things.map(([name]) => name).filter((name) => !seen.has(name) && !stops[0]!.above.includes(name)),
+  );
   return { texts: stops.map(({ text }) => text), seen: [...seen], unseen: [...unseen] };
 }

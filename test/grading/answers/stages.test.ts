@@ -10,8 +10,7 @@ import { fromCell, grading, root as course } from "./both-ways";
 import { addTally, forgetful, id, solution, stub } from "./tally";
 
 const root = mkdtempSync(join(tmpdir(), "distlab-stages-"));
-for (const name of ["lib", "node_modules"])
-  symlinkSync(join(course, name), join(root, name), "junction");
+for (const name of ["lib", "node_modules"]) symlinkSync(join(course, name), join(root, name), "junction");
 cpSync(join(course, "package.json"), join(root, "package.json"));
 addTally(root);
 afterAll(() => rmSync(root, { recursive: true, force: true }));

@@ -29,7 +29,9 @@ const complete: Machine = {
   read(path) {
     if (path === join(root, "package-lock.json")) return lock;
     if (path === join(root, "node_modules/.package-lock.json")) return installed;
-    return path === kernelspec ? `{ "argv": ["/opt/node", "launcher.js"], "metadata": { "distlab": { "root": "${root}" } } }` : undefined;
+    return path === kernelspec
+      ? `{ "argv": ["/opt/node", "launcher.js"], "metadata": { "distlab": { "root": "${root}" } } }`
+      : undefined;
   },
   whyUnwritable: () => undefined,
   whyPortTaken: () => Promise.resolve(undefined),

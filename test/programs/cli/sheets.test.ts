@@ -87,7 +87,8 @@ test("all have the same even number of pages, each with the name, and with the t
 
 test("an id that a spreadsheet has written as a number gives the same problems", () => {
   const options = { title: "", kinds: ["15-raft-log/next-leader"], seedFrom: "", homepage: null };
-  const problemsFor = (id: string) => problemsOf(sheetFiles({ ...options, people: [{ name: "Ada", id }] }).files["key.html"]!);
+  const problemsFor = (id: string) =>
+    problemsOf(sheetFiles({ ...options, people: [{ name: "Ada", id }] }).files["key.html"]!);
   expect(problemsFor("1001.0")).toBe(problemsFor("1001"));
   expect(problemsFor("1002")).not.toBe(problemsFor("1001"));
 });

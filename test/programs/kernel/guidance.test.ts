@@ -14,12 +14,16 @@ afterAll(() => rmSync(home, { recursive: true, maxRetries: 3 }));
 const kernel = useKernel({ env: { DISTLAB_HOME: home } });
 const cellId = `vscode-notebook-cell:${pathToFileURL(join(home, "mine.ipynb")).pathname}#W1sZmlsZQ`;
 const run = (code: string, metadata = {}) => kernel().execute(code, { metadata: { cellId, ...metadata } });
-const saved = (name: string): unknown[] => Object.values(JSON.parse(readFileSync(join(home, ".distlab", name), "utf8")));
+const saved = (name: string): unknown[] =>
+  Object.values(JSON.parse(readFileSync(join(home, ".distlab", name), "utf8")));
 
 test("a middle cell names the cells that it needs and that have not run", async () => {
   const sources = ["const base = 1;", "const other = 2;", "const twice = 2 * base;", "twice + 1;"];
   expect(traceback(await run(sources[3]!))).toMatch(/^Run the cells above first: none has run/);
-  const cells = [{ cell_type: "markdown", source: "## Sums" }, ...sources.map((source) => ({ cell_type: "code", source }))];
+  const cells = [
+    { cell_type: "markdown", source: "## Sums" },
+    ...sources.map((source) => ({ cell_type: "code", source })),
+  ];
   writeFileSync(join(home, "mine.ipynb"), JSON.stringify({ cells }));
   const named = async () => traceback(await run(sources[3]!)).match(/const .*;(?= +\(under "Sums"\))/g);
   expect(await named()).toEqual([sources[0], sources[2]]);

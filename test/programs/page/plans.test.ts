@@ -2,7 +2,14 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { formatLessonAnchor, endMinuteOf, lesson, minutesLate, partAfter, partAt } from "../../../app/page/model/lesson";
+import {
+  formatLessonAnchor,
+  endMinuteOf,
+  lesson,
+  minutesLate,
+  partAfter,
+  partAt,
+} from "../../../app/page/model/lesson";
 import { mainPathOf } from "../../../app/notebook/deeper";
 import { readNotebook } from "../../../app/notebook/notebook";
 import { presentationStepsOf, type PresentationStep } from "../../../app/page/model/presentation-steps";

@@ -77,7 +77,9 @@ function FoldButton({
 function presentationFoldLabel(cell: Cell, cells: readonly Cell[]): string | null {
   const isLong = cell.source.trim().split("\n").length > 3;
   const hasDrawing = cell.outputs.some((output) => "data" in output && "image/svg+xml" in output.data);
-  return presenting.value && (isLong || hasDrawing) && !isPredictionCell(cell) && !isIntroducedCode(cell, cells) ? "Code" : null;
+  return presenting.value && (isLong || hasDrawing) && !isPredictionCell(cell) && !isIntroducedCode(cell, cells)
+    ? "Code"
+    : null;
 }
 
 interface CellBarProperties {

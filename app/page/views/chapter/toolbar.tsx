@@ -56,7 +56,8 @@ function scrollToUnsavedAnswer({ cellId }: ExerciseSession): void {
 /** The save status. It says "Saved" only if neither the notebook nor any exercise's answer has failed to save. */
 function SaveStatus({ state, onSave }: { state: SaveState; onSave: () => void }): JSX.Element {
   const isSlow = useSlowSave(
-[state, ...openSessions.value.map(({ exercise }) => exercise.state.value)].some(({ kind }) => kind === "saving"));
+    [state, ...openSessions.value.map(({ exercise }) => exercise.state.value)].some(({ kind }) => kind === "saving"),
+  );
   if (state.kind === "failed") {
     return (
       <button type="button" class="small save-failed" data-save="failed" onClick={onSave} title={state.reason}>

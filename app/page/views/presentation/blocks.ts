@@ -14,7 +14,8 @@ const minScale = 0.6;
 export const boxOf = (element: Element): DOMRect => element.getBoundingClientRect();
 
 /** The window's height above the presentation toolbar, in pixels. */
-export const wallHeight = (): number => document.querySelector(".presenter")?.getBoundingClientRect().top ?? innerHeight;
+export const wallHeight = (): number =>
+  document.querySelector(".presenter")?.getBoundingClientRect().top ?? innerHeight;
 
 /** The blocks of the presented section, from top to bottom. */
 export const findBlocks = (): readonly HTMLElement[] =>

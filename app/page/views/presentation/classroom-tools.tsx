@@ -72,7 +72,7 @@ function AddressSlide({ chapter, title, step }: Properties): JSX.Element {
       <dialog class="address-slide" aria-label="The course's address" ref={dialog} onKeyDown={onKey}>
         <p>{address === "" ? "Where do your learners find the course?" : address.replaceAll(/^https:\/\/|\/$/g, "")}</p>
         <h2>{step.slug === "" ? title : `${title} › ${step.title}`}</h2>
-{url === null ? null : <QrCode url={url} />}
+        {url === null ? null : <QrCode url={url} />}
         <div>
           <input
             type="text"

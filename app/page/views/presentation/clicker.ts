@@ -14,7 +14,8 @@ const minMove = 100;
 const maxLoadingMs = 3000;
 const loadingSelector = '.player-room, .predict[aria-busy="true"]';
 /** *Show the result* of a prediction or a problem, *Next problem*, and a question of the text with a folded answer. */
-const answerButtonSelector = ".predict > .primary, .problem > footer .primary, .text-cell details:not([open]) > summary";
+const answerButtonSelector =
+  ".predict > .primary, .problem > footer .primary, .text-cell details:not([open]) > summary";
 
 /** Returns whether the page has moved. */
 function move(distance: number): boolean {
@@ -132,7 +133,8 @@ export class Clicker {
 
   #show(next: Element, blocks: readonly Element[]): boolean {
     if (!endsBelow(next)) return true;
-    if (isAtTop(next)) return move(Math.min(0.85 * wallHeight(), Math.max(minMove, boxOf(next).bottom - wallHeight() + margin)));
+    if (isAtTop(next))
+      return move(Math.min(0.85 * wallHeight(), Math.max(minMove, boxOf(next).bottom - wallHeight() + margin)));
     const previous = blocks[blocks.indexOf(next) - 1];
     return moveTo(previous !== undefined && staysWith(previous, next) ? previous : next);
   }

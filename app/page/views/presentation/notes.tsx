@@ -105,7 +105,9 @@ function LessonPlan({
             <span>
               {part.startMinute}–{endMinuteOf(part)}
             </span>
-<button type="button" class="link" onClick={() => goTo(part)}>{part.title}</button>
+            <button type="button" class="link" onClick={() => goTo(part)}>
+              {part.title}
+            </button>
             {part === currentPart ? <p>{part.instructions}</p> : null}
           </li>
         ))}
@@ -154,7 +156,9 @@ export function Notes(): JSX.Element {
               </p>
             </section>
           ))}
-          {presentation.problems.map((fragment) => <ProblemAnswer key={fragment} fragment={fragment} />)}
+          {presentation.problems.map((fragment) => (
+            <ProblemAnswer key={fragment} fragment={fragment} />
+          ))}
           <ol>
             {presentation.steps.map((title, index) => (
               <li key={`${index} ${title}`} aria-current={index === presentation.step ? "step" : undefined}>

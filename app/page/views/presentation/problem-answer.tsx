@@ -24,4 +24,5 @@ function answerTo(fragment: string): JSX.Element {
   );
 }
 
-export const ProblemAnswer = ({ fragment }: { fragment: string }): JSX.Element => useMemo(() => answerTo(fragment), [fragment]);
+export const ProblemAnswer = ({ fragment }: { fragment: string }): JSX.Element =>
+  useMemo(() => answerTo(fragment), [fragment]);

@@ -9,7 +9,11 @@ function databases(files = new Map<string, unknown>(), isFull = () => false) {
   const later = (target: EventTarget, event: string) => setTimeout(() => target.dispatchEvent(new Event(event)));
   const transaction = (_store: string, mode: string) => {
     const before = new Map(files);
-    const made = Object.assign(new EventTarget(), { error: null as DOMException | null, objectStore: () => store, commit: () => undefined });
+    const made = Object.assign(new EventTarget(), {
+      error: null as DOMException | null,
+      objectStore: () => store,
+      commit: () => undefined,
+    });
     const ask = (result: unknown) => {
       const request = Object.assign(new EventTarget(), { result });
       later(request, "success");

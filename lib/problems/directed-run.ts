@@ -19,7 +19,7 @@ export function bootedFrom<Given extends AnyProtocol>(
 }
 
 export class DirectedRun {
-  private readonly replayer: ScheduleReplayer;
+  readonly replayer: ScheduleReplayer;
   private readonly moves: Move[] = [];
 
   /** @param down the nodes that are down from the start */

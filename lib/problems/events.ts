@@ -48,7 +48,7 @@ export function stamped(events: Events): readonly StampedEvent[] {
 /** Some events, and the name of the one that a problem asks about. */
 export type AskedEvent = { readonly events: Events; readonly asked: string };
 
-export const eventOf = ({ events }: AskedEvent, name: string): StampedEvent =>
+export const eventOf = ({ events }: Pick<AskedEvent, "events">, name: string): StampedEvent =>
   stamped(events)[eventNames.indexOf(name)]!;
 export const isBefore = (event: StampedEvent, other: StampedEvent): boolean =>
   compareVectors(event.vector, other.vector) === "before";
@@ -84,7 +84,7 @@ export function drawEvents(random: Random): Events | undefined {
   return nodes.every((name) => events.some(({ node }) => node === name)) ? events : undefined;
 }
 
-function checkEvents(value: unknown, path: string): Events {
+export function checkEvents(value: unknown, path: string): Events {
   const checkFrom = is.oneOf(null, ...eventNames.keys());
   const events = is.listOf(
     is.record({ node: is.oneOf(...nodes), from: checkFrom }, {}),

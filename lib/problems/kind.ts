@@ -25,7 +25,7 @@ export interface Explanation {
   readonly title: string;
   /** One or two sentences, which are enough without the figure. */
   readonly why: string;
-  /** The question's figure, with the reason drawn into it. */
+  /** The question's figure with the reason drawn into it, or the runs that are the reason. */
   readonly figure: Figure;
   /** A run of the real protocol that shows it, if there is one. */
   readonly run?: (() => Traced) | undefined;
@@ -37,6 +37,20 @@ export interface Mistake<Given> {
   readonly hint: string;
   /** Whether a reader who believes the rule ticks the choice. */
   holds(given: Given, choice: string): boolean;
+  /** What else the problem for this mistake must have, so that every round contains its chapter's central case. */
+  needs?(given: Given): boolean;
+}
+
+/** How a kind treats problems in which no choice holds. */
+interface None<Given> {
+  /** The answer in words: "No server can win." */
+  readonly claim: string;
+  /** The mistake whose problem sometimes has this answer. */
+  readonly mistake: string;
+  /** Whether it always has, because this is the chapter's central case. */
+  readonly isCentral?: boolean;
+  /** One reason for all choices. Default: the reason for the first, as an example. */
+  explain?(given: Given): Omit<Explanation, "title">;
 }
 
 /** `Given` is the data of one problem. Links and saved attempts hold it, so later releases must still read it. */
@@ -49,8 +63,15 @@ export interface ProblemKind<Given extends Data = Data> {
   readonly hasOneAnswer?: boolean;
   /** The misconceptions, by name. A round has a problem for each. */
   readonly mistakes: { readonly [name: string]: Mistake<Given> };
-  /** Draws a problem's data, or undefined to be asked again. It is called hundreds of times for one problem. */
-  generate(random: Random): Given | undefined;
+  /** Adds the choice "none of these". Leave it out only if some choice holds in every possible problem. */
+  readonly none?: None<Given>;
+  /**
+   * Draws a problem's data, or undefined to be asked again. It is called hundreds of times for one problem.
+   * @param wantsNone whether the caller looks for a problem in which no choice holds
+   */
+  generate(random: Random, wantsNone?: boolean): Given | undefined;
+  /** How many things there are to work through, if the number of choices does not tell. A round begins with few. */
+  size?(given: Given): number;
   /**
    * Checks untrusted data, and returns a copy. It bounds every number and list, and accepts no free text.
    * @throws RangeError that names what is wrong

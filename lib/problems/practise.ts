@@ -7,11 +7,11 @@ import type { Drawing } from "../draw/drawing";
 import { escaped } from "../draw/element";
 import type { Figure } from "../draw/figure/types";
 import { show } from "../draw/show";
-import { list } from "../draw/words";
 import { option, readOptions } from "../options/table";
 import type { OptionsOf } from "../options/table";
 import * as is from "./checks";
-import { kindOf, mark, roundOf } from "./problem";
+import { noneOfThese } from "./none";
+import { answerText, kindOf, mark, roundOf } from "./problem";
 import type { Problem } from "./problem";
 
 const practiseOptions = {
@@ -45,6 +45,7 @@ export function roundDrawing(id: string, options: PractiseOptions): Drawing {
   const problems = roundOf(kind, round);
   is.listOf(is.listOf(anything, 0, 100), 0, problems.length)(mine, "mine");
   const answers = mine.map((answer, index) => {
+    if (answer.length === 0 && kind.none) return [noneOfThese];
     const checkChoices = is.listOf(is.oneOf(...kind.choices(problems[index]!.given)), 0, 100);
     return checkChoices(answer.map(String), `mine[${index}]`) as readonly string[];
   });
@@ -86,10 +87,10 @@ function questionOf({ kind: id, given }: Problem, heading: string, isFirst: bool
 
 function markingOf(problem: Problem, answer: readonly string[], position: number, isLatest: boolean): readonly Part[] {
   const { isRight, claim, hint, errors } = mark(problem, answer);
-  const said = `${position}. ${isRight ? "Right." : `Not quite: you said ${list(answer) || "none"}.`} ${claim}`;
+  const said = `${position}. ${isRight ? "Right." : `Not quite: you said ${answerText(answer) || "none"}.`} ${claim}`;
   if (isRight || !isLatest) return [said];
   const explanations = errors.map((choice) => kindOf(problem.kind).explain(problem.given, choice));
-  const [first, ...others] = explanations.map(({ why }) => why);
+  const [first, ...others] = new Set(explanations.map(({ why }) => why));
   return [hint === undefined ? said : `${said} ${hint}`, first!, explanations[0]!.figure, ...others];
 }
 

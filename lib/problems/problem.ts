@@ -1,10 +1,12 @@
 /** What all kinds of problem share: drawing a round, marking an answer, and reading a problem from untrusted data. */
 import * as is from "../draw/figure/input";
+import { list } from "../draw/words";
 import { OptionError } from "../options/errors";
 import type { Data } from "../protocol";
 import { createRandom } from "../sim/random";
 import type { ProblemKind } from "./kind";
 import { kinds } from "./kinds";
+import { noneOfThese } from "./none";
 
 /** One problem, as plain data. It does not depend on a seed, whose problem changes whenever a generator does. */
 export type Problem = { readonly kind: string; readonly given: Data };
@@ -24,6 +26,8 @@ export interface Marking {
 
 const minRoundLength = 3;
 const maxDraws = 20_000;
+/** The share of the rounds in which one answer is "none of these". In every round, it would reward a guess. */
+const noneShare = 0.4;
 /** The longest JSON of a problem, which keeps a link short. */
 const maxProblemLength = 2000;
 
@@ -55,28 +59,45 @@ export function aimsOf({ mistakes }: ProblemKind): readonly string[] {
 }
 
 /**
- * Draws problems until the misconception `aim` gives a wrong answer that no other gives. Neither that answer nor the
- * right one is empty, since an empty answer would warn the reader.
+ * Draws problems until the misconception `aim` gives a wrong answer that no other gives. That answer is
+ * never "none of these", which would warn the reader.
  * @param others problems that must not come again
  */
 export function drawProblem(kind: ProblemKind, aim: string, seed: string, others: readonly Problem[] = []): Problem {
   const random = createRandom(seed, `${kind.id} ${aim}`);
+  const [mistake, { none }] = [kind.mistakes[aim]!, kind];
+  const wantsNone = none?.mistake === aim && (none.isCentral ?? createRandom(seed, kind.id).chance(noneShare));
   for (let draws = 0; draws < maxDraws; draws++) {
-    const given = kind.generate(random);
-    if (given === undefined) continue;
-    const [right, wrong] = [answerBy(kind, kind, given), answerBy(kind.mistakes[aim]!, kind, given)];
-    if (right.length === 0 || wrong.length === 0 || isSame(right, wrong)) continue;
+    const given = kind.generate(random, wantsNone);
+    if (given === undefined || mistake.needs?.(given) === false) continue;
+    const right = answerBy(kind, kind, given);
+    if (right.length === 0 || right.includes(noneOfThese) !== wantsNone) continue;
+    const wrong = answerBy(mistake, kind, given);
+    if (wrong.length === 0 || wrong.includes(noneOfThese) || isSame(right, wrong)) continue;
     if (others.some((other) => JSON.stringify(other.given) === JSON.stringify(given))) continue;
     if (mistakeBehind(kind, given, wrong) === aim) return { kind: kind.id, given };
   }
   throw new Error(`${kind.id}, seed ${seed}: none of ${maxDraws} problems exposes "${aim}"`);
 }
 
-/** At least three different problems, which expose every misconception of the kind. */
+/** The misconceptions that give a wrong answer to the problem. */
+function exposedBy(kind: ProblemKind, given: Data): readonly string[] {
+  const right = answerBy(kind, kind, given);
+  return Object.keys(kind.mistakes).filter((name) => !isSame(answerBy(kind.mistakes[name]!, kind, given), right));
+}
+
+/** An estimate of how hard a problem is: what there is to read, to find, and to get wrong. */
+function effortOf(kind: ProblemKind, given: Data): number {
+  const [choices, right] = [kind.choices(given), answerBy(kind, kind, given)];
+  const toFind = right.includes(noneOfThese) ? choices.length : right.length;
+  return 3 * (kind.size?.(given) ?? choices.length) + toFind + exposedBy(kind, given).length;
+}
+
+/** At least three different problems, the easiest first, which expose every misconception of the kind. */
 export function roundOf(kind: ProblemKind, seed: number | string): readonly Problem[] {
   const round: Problem[] = [];
   for (const [index, aim] of aimsOf(kind).entries()) round.push(drawProblem(kind, aim, `${seed}.${index}`, round));
-  return round;
+  return round.toSorted((left, right) => effortOf(kind, left.given) - effortOf(kind, right.given));
 }
 
 export const roundLengthOf = (kind: ProblemKind): number => aimsOf(kind).length;
@@ -90,14 +111,15 @@ export function problemAfter(kind: ProblemKind, count: number): Problem {
 /** A new problem on the misconception behind the answer, or else on one that the old problem exposes. */
 export function problemLike(problem: Problem, answer: readonly string[], seed: string): Problem {
   const [kind, { given }] = [kindOf(problem.kind), problem];
-  const right = answerBy(kind, kind, given);
-  const exposed = Object.keys(kind.mistakes).filter(
-    (name) => !isSame(answerBy(kind.mistakes[name]!, kind, given), right),
-  );
+  const exposed = exposedBy(kind, given);
   const [named, ownSeed] = [mistakeBehind(kind, given, answer), `${seed} ${JSON.stringify(given)}`];
   const aims = named !== undefined && exposed.includes(named) ? [named] : exposed;
   return drawProblem(kind, createRandom(ownSeed).pick(aims.length > 0 ? aims : aimsOf(kind)), ownSeed, [problem]);
 }
+
+/** An answer as part of a sentence. Choices that are sentences themselves are quoted. */
+export const answerText = (answer: readonly string[]): string =>
+  list(answer.map((choice) => (/^[A-Z].* [a-z]/.test(choice) ? `“${choice}”` : choice)));
 
 export function mark({ kind: id, given }: Problem, answer: readonly string[]): Marking {
   const kind = kindOf(id);
@@ -106,7 +128,8 @@ export function mark({ kind: id, given }: Problem, answer: readonly string[]): M
   const wrong = ticked.filter((choice) => !right.includes(choice));
   const errors = [...right.filter((choice) => !ticked.includes(choice)), ...wrong];
   const mistake = errors.length > 0 && ticked.length > 0 ? mistakeBehind(kind, given, ticked) : undefined;
-  const denial = wrong.length > 0 && !kind.hasOneAnswer ? ` ${kind.claim(given, wrong, false)}` : "";
+  const isImplied = kind.hasOneAnswer || [...right, ...wrong].includes(noneOfThese);
+  const denial = wrong.length > 0 && !isImplied ? ` ${kind.claim(given, wrong, false)}` : "";
   return {
     isRight: errors.length === 0,
     right,
@@ -125,6 +148,7 @@ export function readProblem(value: unknown): Problem {
   is.between(0, maxProblemLength)(JSON.stringify(fields).length, "the length of the problem");
   const kind = kindOf(fields.kind);
   const given = kind.read(fields.given);
-  if (answerBy(kind, kind, given).length === 0) throw new RangeError("no choice of this problem holds");
+  if (kind.choices(given)[0] === noneOfThese || answerBy(kind, kind, given).length === 0)
+    throw new RangeError("no choice of this problem holds");
   return { kind: kind.id, given };
 }

@@ -1,9 +1,9 @@
 /** The card of one problem: it is answered in its figure, and then explained in the same figure. */
 import type { ComponentChildren, JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
-import { list } from "../../../lib/draw/words";
 import { fragmentOf } from "../../../lib/problems/link";
-import { kindOf, mark, type Problem } from "../../../lib/problems/problem";
+import { noneOfThese } from "../../../lib/problems/none";
+import { answerText, kindOf, mark, type Problem } from "../../../lib/problems/problem";
 import { slug } from "../../notebook/outline";
 import { announce } from "../announcer";
 import { reasonOf } from "../model/errors";
@@ -67,11 +67,11 @@ function Button({ kind, act, children }: { kind: string; act: () => void; childr
   );
 }
 
-/** A choice of one character is ticked by its key, and Enter presses the main button. */
+/** A choice of one character is ticked by its key, "none of these" by N, and Enter presses the main button. */
 function onKey(event: KeyboardEvent, keys: readonly string[], toggle: (choice: string) => void): void {
   const target = event.target as HTMLElement;
   if (event.ctrlKey || event.metaKey || event.altKey || target.closest(".player-output, .hands")) return;
-  const choice = keys.find((key) => key.toLowerCase() === event.key.toLowerCase());
+  const choice = keys.find((key) => key[0]!.toLowerCase() === event.key.toLowerCase());
   const isEnter = event.key === "Enter" && !event.shiftKey && target.closest("button, a") === null;
   if (choice === undefined && !isEnter) return;
   event.preventDefault();
@@ -98,10 +98,12 @@ export function ProblemCard(properties: Properties): JSX.Element {
   const [ticked, setTicked] = useState<readonly string[]>([]);
   const [status, setStatus] = useState("");
   const [answer, submit] = useAnswer(properties, setStatus);
-  const keys = choices.every(({ length }) => length === 1) ? choices : [];
+  const keys = choices.every((choice) => choice.length === 1 || choice === noneOfThese) ? choices : [];
   const toggle = (choice: string): void =>
     setTicked((old) =>
-      kind.hasOneAnswer ? [choice] : choices.filter((one) => old.includes(one) !== (one === choice)),
+      kind.hasOneAnswer || (choice === noneOfThese && !old.includes(choice))
+        ? [choice]
+        : choices.filter((one) => one !== noneOfThese && old.includes(one) !== (one === choice)),
     );
   const check = (): void =>
     ticked.length > 0 || presenting.value ? submit(ticked) : setStatus(`Choose ${pick} first.`);
@@ -131,7 +133,7 @@ export function ProblemCard(properties: Properties): JSX.Element {
         </Button>
         <span class="problem-keys">
           {keys.map((key) => (
-            <kbd key={key}>{key}</kbd>
+            <kbd key={key}>{key[0]}</kbd>
           ))}
           {keys.length > 0 ? " choose, " : ""}
           <kbd>Enter</kbd> checks
@@ -177,7 +179,7 @@ function CheckedCard(
     <Frame
       name="Problem"
       label={isShown ? "The answer" : isRight ? "Right" : "Not quite"}
-      remark={isShown || isRight ? title : `${title} You said ${list(answer)}.`}
+      remark={isShown || isRight ? title : `${title} You said ${answerText(answer)}.`}
       isRight={isShown ? undefined : isRight}
       progress={progress}
       title={claim}

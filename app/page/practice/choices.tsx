@@ -25,7 +25,11 @@ interface Properties {
 
 /** Below this share of its own width, the wide layout's texts would be too small. */
 const minScale = 0.9;
+/** From this width on, the frames of a figure stay side by side, to be compared. */
+const columnWidth = 600;
 const maxScale = 1.2;
+/** Longer choices stand in columns. */
+const maxShortChoice = 13;
 
 export function Tick({ state, style }: { state: TickState; style?: string | undefined }): JSX.Element {
   return (
@@ -56,7 +60,8 @@ export function Choices({ figure, choices, label, control, stateOf, current, onC
     return () => observer.disconnect();
   }, []);
   const layouts = useMemo(() => figure.toAnimation([])[0]!, [figure]);
-  const layout = layouts.narrow !== undefined && width < minScale * svgSizeOf(layouts.wide)!.width ? "narrow" : "wide";
+  const minWidth = Math.min(columnWidth, minScale * svgSizeOf(layouts.wide)!.width);
+  const layout = layouts.narrow !== undefined && width < minWidth ? "narrow" : "wide";
   const [svg, targets] = [layouts[layout]!, layouts.targets?.[layout] ?? []];
   const whole = { x: 0, y: 0, ...svgSizeOf(svg)! };
   /** A choice may stand in several places of the figure. Only the first is there for keyboards and screen readers. */
@@ -98,7 +103,7 @@ export function Choices({ figure, choices, label, control, stateOf, current, onC
         <ShadowContent content={withoutTicks(svg)} render={pageEnvironment.sanitizeSvg} label="Figure" />
         {choices.flatMap((choice) => placesOf(choice).map((target, index) => renderChoice(choice, target, index)))}
       </div>
-      <div class="problem-list">
+      <div class={`problem-list${choices.some(({ length }) => length > maxShortChoice) ? " of-sentences" : ""}`}>
         {choices.filter((choice) => placesOf(choice).length === 0).map((choice) => renderChoice(choice))}
       </div>
     </div>

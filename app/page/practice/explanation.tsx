@@ -2,6 +2,7 @@
 import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import { playerModel } from "../../../lib/draw/player/whole-model";
+import { noneOfThese } from "../../../lib/problems/none";
 import { kindOf, type Marking, type Problem } from "../../../lib/problems/problem";
 import { PlayerOutput } from "../player/output";
 import { Icon } from "../views/common/icons";
@@ -24,7 +25,7 @@ export function Explanation({ problem, answer, marking: { right, errors } }: Pro
     [problem],
   );
   // The last error is a wrong tick, if there is one. Without an error to explain, offer a choice that holds and one that does not.
-  const others = choices.filter((choice) => !right.includes(choice));
+  const others = choices.filter((choice) => !right.includes(choice) && choice !== noneOfThese);
   const offered =
     answer.length > 0 && errors.length > 0
       ? [...errors.slice(0, 2), errors.at(-1)!]

@@ -44,6 +44,7 @@ function draw(given: Given, marked: readonly StampedEvent[] = [], outsider?: Sta
 export const consistentCuts: ProblemKind<Given> = {
   id: "07-clocks/consistent-cuts",
   section: "The state of the whole system",
+  none: { claim: "Both nodes must record before their first events.", mistake: "a node cannot record too late" },
   mistakes: {
     "no message may cross": {
       hint: "Did you rule out messages in transit? A consistent cut may show a message as sent and not yet received.",
@@ -58,11 +59,11 @@ export const consistentCuts: ProblemKind<Given> = {
       holds: rule((event, asked) => !knowsBeyond(asked, event)),
     },
   },
-  generate(random) {
+  generate(random, wantsNone) {
     const events = drawEvents(random);
     if (events === undefined) return undefined;
     // An early event has heard of nothing, and rules out too little.
-    return { events, asked: random.pick(eventNames.slice(3, -1)) };
+    return { events, asked: wantsNone ? "a" : random.pick(eventNames.slice(3, -1)) };
   },
   read: readAsked,
   choices: (given) =>

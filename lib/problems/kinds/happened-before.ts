@@ -23,6 +23,7 @@ function draw({ events, asked }: Given, marked: readonly StampedEvent[] = [], ou
 export const happenedBefore: ProblemKind<Given> = {
   id: "07-clocks/happened-before",
   section: "Before, without a clock",
+  none: { claim: "No event happened before it.", mistake: "earlier in time is before" },
   mistakes: {
     "earlier in time is before": {
       hint: "Did you take everything further left? An event happened before another only if it could have influenced it.",
@@ -41,9 +42,11 @@ export const happenedBefore: ProblemKind<Given> = {
       ),
     },
   },
-  generate(random) {
+  generate(random, wantsNone) {
     const events = drawEvents(random);
-    return events && { events, asked: random.pick(eventNames.slice(-3)) };
+    if (events === undefined) return undefined;
+    const lastToBegin = stamped(events).findLast(({ previous }) => previous === undefined)!;
+    return { events, asked: wantsNone ? lastToBegin.name : random.pick(eventNames.slice(-3)) };
   },
   read: readAsked,
   choices: ({ events, asked }) => eventNames.slice(0, events.length).filter((name) => name !== asked),

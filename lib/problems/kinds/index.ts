@@ -1,8 +1,12 @@
 /** Every kind of problem, in the order of the chapters. */
 import type { ProblemKind } from "../kind";
+import { withNone } from "../none";
 import { acceptorReplies } from "./acceptor-replies";
 import { consistentCuts } from "./consistent-cuts";
 import { happenedBefore } from "./happened-before";
+import { lamportTimes } from "./lamport-times";
+import { linearizableHistories } from "./linearizable-histories";
+import { logRepair } from "./log-repair";
 import { movedKeys } from "./moved-keys";
 import { nextLeader } from "./next-leader";
 import { possibleLogs } from "./possible-logs";
@@ -12,18 +16,31 @@ import { retries } from "./retries";
 import { safeEntries } from "./safe-entries";
 import { serialOrders } from "./serial-orders";
 import { timestamps } from "./timestamps";
+import { whatToCompensate } from "./what-to-compensate";
+import { whoAnswers } from "./who-answers";
+import { youAreAServer } from "./you-are-a-server";
+import { youAreInACommit } from "./you-are-in-a-commit";
+import { youAreTheClient } from "./you-are-the-client";
 
 export const kinds: readonly ProblemKind[] = [
+  youAreTheClient,
   retries,
   happenedBefore,
+  lamportTimes,
   timestamps,
   consistentCuts,
   movedKeys,
+  linearizableHistories,
+  whoAnswers,
   readResult,
   proposedValue,
   acceptorReplies,
+  youAreAServer,
+  logRepair,
   nextLeader,
   safeEntries,
   possibleLogs,
+  youAreInACommit,
+  whatToCompensate,
   serialOrders,
-];
+].map(withNone);

@@ -51,10 +51,12 @@ function draw(given: Given, shown?: string): Figure {
 export const movedKeys: ProblemKind<Given> = {
   id: "09-sharding/moved-keys",
   section: "A ring",
+  none: { claim: "D gets none of these keys.", mistake: "a machine owns the keys after it" },
   mistakes: {
     "the nearest machine owns a key": {
       hint: "Did you take the nearest machine? Only the clockwise direction counts, however close a machine is on the other side.",
       holds: rule((step) => (step % 2 === 1 ? (step + 1) / 2 : -step / 2)),
+      needs: ({ replicas }) => replicas === 1,
     },
     "a machine owns the keys after it": {
       hint: "Did you go clockwise from the machine? Start at the key: a machine owns the arc that ends at its position.",

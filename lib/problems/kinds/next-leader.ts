@@ -52,6 +52,7 @@ function draw(given: Given, candidate?: string): Figure {
 export const nextLeader: ProblemKind<Given> = {
   id: "15-raft-log/next-leader",
   section: "Who may become leader?",
+  none: { claim: "No server can win.", mistake: "a majority of the living is enough" },
   mistakes: {
     "the longer log wins": {
       hint: "Did you compare lengths? A voter compares the terms of the last entries first. Length only breaks a tie.",
@@ -59,7 +60,7 @@ export const nextLeader: ProblemKind<Given> = {
     },
     "only the best log can win": {
       hint: "Did you look for the best log? A candidate needs only a majority, so some servers may have better logs.",
-      holds: (given, name) => votersOf(given, name).length === upIn(given).length,
+      holds: (given, name) => votersOf(given, name).length >= Math.max(majority, upIn(given).length),
     },
     "only the last term counts": {
       hint: "Did you compare only the last terms? If they are equal, a voter refuses a log that is shorter than its own.",
@@ -70,26 +71,27 @@ export const nextLeader: ProblemKind<Given> = {
       holds: (given, name) => votersOf(given, name).length > upIn(given).length / 2,
     },
   },
-  generate(random) {
+  generate(random, wantsNone) {
     const logs = reachLogs(random);
     return (
       logs && {
         logs,
         down: random
           .shuffled(servers)
-          .slice(0, random.pick([0, 0, 1, 1, 2]))
+          .slice(0, wantsNone ? majority : random.pick([0, 0, 1, 1, 2]))
           .toSorted(),
       }
     );
   },
   read(value) {
-    const given = is.record({ logs: checkLogs, down: is.listOf(is.oneOf(...servers), 0, 2) }, {})(
+    const given = is.record({ logs: checkLogs, down: is.listOf(is.oneOf(...servers), 0, majority) }, {})(
       value,
       "given",
     ) as Given;
     is.required(new Set(given.down).size === given.down.length, "given.down names a server twice");
     return given;
   },
+  size: ({ logs }) => new Set(Object.values(logs).map(String)).size,
   choices: upIn,
   ask(given) {
     const { logs, down } = given;
@@ -107,7 +109,10 @@ export const nextLeader: ProblemKind<Given> = {
     const voters = votersOf(given, name);
     const refusers = upIn(given).filter((voter) => !voters.includes(voter));
     const wins = voters.length >= majority;
-    const refusal = `${list(refusers)} ${refusers.length === 1 ? "refuses, because its log is" : "refuse, because their logs are"} more up to date`;
+    const refusal =
+      given.down.length >= majority
+        ? "The servers that are down cannot vote, but still count towards the five"
+        : `${list(refusers)} ${refusers.length === 1 ? "refuses, because its log is" : "refuse, because their logs are"} more up to date`;
     return {
       title: wins ? `How ${name} wins` : `Why ${name} loses`,
       why: wins

@@ -108,6 +108,7 @@ function draw({ leader, logs }: Given, shown?: string): Figure {
 export const possibleLogs: ProblemKind<Given> = {
   id: "15-raft-log/possible-logs",
   section: "How logs are repaired",
+  none: { claim: "None of these logs is possible.", mistake: "rising terms suffice" },
   mistakes: {
     "rising terms suffice": {
       hint: "Did you check only that the terms never fall? All entries of one term come from one leader, so they must fit into one log.",

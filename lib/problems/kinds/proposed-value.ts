@@ -34,6 +34,12 @@ function proposal({ acceptors, wants }: Omit<Given, "down">, names: readonly str
 const majorityFor = (given: Given, value: string, rank = byBallot): readonly string[] | undefined =>
   subsets(upIn(given), 3).find((names) => proposal(given, names, rank) === value);
 
+/** Whether a majority has accepted one ballot. */
+function hasChosenValue({ acceptors }: Given): boolean {
+  const ballots = Object.values(acceptors).map(({ accepted }) => accepted);
+  return ballots.some((ballot) => ballot > 0 && ballots.filter((other) => other === ballot).length >= 3);
+}
+
 /** The acceptors, with a remark on some and the accepted value of the `deciding` ones in focus. */
 function draw(
   { acceptors, down }: Given,
@@ -81,6 +87,7 @@ export const proposedValue: ProblemKind<Given> = {
           value,
           (report, reports) => reports.filter((other) => other.value === report.value).length,
         ) !== undefined,
+      needs: hasChosenValue,
     },
     "the highest promise wins": {
       hint: "Did you compare the promised ballots? The proposer compares the ballots in which the values were accepted.",
@@ -102,7 +109,7 @@ export const proposedValue: ProblemKind<Given> = {
       if (random.chance(0.7)) order.sort((left, right) => acceptors[left]!.accepted - acceptors[right]!.accepted);
       const value = proposal({ acceptors, wants: others[ballot % 3]! }, order.slice(0, 3));
       for (const name of order.slice(0, 3)) acceptors[name] = { ...acceptors[name]!, promised: ballot };
-      for (const name of order.slice(0, random.pick([0, 1, 1, 1, 2, 2])))
+      for (const name of order.slice(0, random.pick([0, 1, 1, 1, 1, 2, 2, 2, 3])))
         acceptors[name] = { promised: ballot, accepted: ballot, value };
     }
     // With all five up, two wrong rules nearly always give the same wrong answer.

@@ -67,6 +67,8 @@ function draw({ payments }: Given, noteOf?: (payment: Payment) => string, counts
   return figure.logs({ heading: "request", rows });
 }
 
+const hasTwoPayments = ({ payments }: Given): boolean => payments.length === 2;
+
 const checkPayment = is.record(
   { amount: is.whole(1, 100), keys: is.listOf(is.oneOf(null, 1, 2, 3, 4, 5, 6), 1, 3), isAnswered: is.flag },
   {},
@@ -79,18 +81,22 @@ export const retries: ProblemKind<Given> = {
     "a timeout means not done": {
       hint: "Did you take a timeout for a failure? The bank may have charged the money, and only its reply was lost.",
       holds: rule((payment) => [least(payment), least(payment)]),
+      needs: ({ payments }) => payments.length === 1 && payments[0]!.keys[0] === null,
     },
     "every request arrives": {
       hint: "Did you assume that every request arrived? After a timeout, the request itself may have been lost.",
       holds: rule((payment) => [most(payment), most(payment)]),
+      needs: hasTwoPayments,
     },
     "any key makes a retry safe": {
       hint: "Did you trust every key? The bank recognises a retry only if it has the same key as an earlier request.",
       holds: rule((payment) => [least(payment), payment.keys.includes(null) ? most(payment) : 1]),
+      needs: hasTwoPayments,
     },
     "every retry can charge": {
       hint: "Did you overlook a repeated key? Of all requests with the same key, at most one charges.",
       holds: rule(keylessBounds),
+      needs: hasTwoPayments,
     },
   },
   generate(random) {
@@ -102,11 +108,12 @@ export const retries: ProblemKind<Given> = {
       );
       return { amount: amounts[row]!, keys, isAnswered: random.chance(0.5) };
     });
-    return { payments };
+    return { payments: payments.slice(0, random.pick([1, 2, 2])) };
   },
   read(value) {
-    const given = is.record({ payments: is.listOf(checkPayment, 2, 2) }, {})(value, "given") as Given;
-    const [first, second] = given.payments as [Payment, Payment];
+    const given = is.record({ payments: is.listOf(checkPayment, 1, 2) }, {})(value, "given") as Given;
+    const [first, second] = given.payments as [Payment, Payment?];
+    if (second === undefined) return given;
     is.required(first.amount !== second.amount, "given.payments has the same amount twice");
     is.required(first.keys.length + second.keys.length <= 5, "given.payments has over 5 requests");
     is.required(
@@ -121,8 +128,7 @@ export const retries: ProblemKind<Given> = {
   },
   ask: (given) => ({
     title: "How much can the bank have charged?",
-    setting:
-      "A client makes two payments, and retries them. Each box is one request, with its outcome at the client and its idempotency key. The bank charges for every request that arrives, unless an earlier one with the same key has arrived, and replies “paid” either way. The network may lose any request or reply, but duplicates none, and no message is still on its way.",
+    setting: `A client makes ${hasTwoPayments(given) ? "two payments, and retries them" : "one payment, and retries it"}. Each box is one request, with its outcome at the client and its idempotency key. The bank charges for every request that arrives, unless an earlier one with the same key has arrived, and replies “paid” either way. The network may lose any request or reply, but duplicates none, and no message is still on its way.`,
     pick: "every total that is possible",
     figure: draw(given),
   }),
@@ -134,7 +140,7 @@ export const retries: ProblemKind<Given> = {
     if (counts === undefined)
       return {
         title: `Why not ${choice}`,
-        why: `${payments.map(reasonOf).join(" ")} No such combination adds up to ${choice}.`,
+        why: `${payments.map(reasonOf).join(" ")} That cannot add up to ${choice}.`,
         figure: draw(given, (payment) => `charged ${rangeOf(payment)}`),
       };
     const charges = (payment: Payment): string => {

@@ -42,6 +42,7 @@ function draw({ logs }: Given, shown?: string, asideOf?: (name: string) => Aside
 export const safeEntries: ProblemKind<Given> = {
   id: "15-raft-log/safe-entries",
   section: "When is an entry safe?",
+  none: { claim: "Every entry can be lost.", mistake: "the best log survives" },
   mistakes: {
     "an entry on a majority is safe": {
       hint: "Did you count the replicas? A server without the entry can still win, if its last entry has a later term.",
@@ -56,9 +57,14 @@ export const safeEntries: ProblemKind<Given> = {
       holds: (given, entry) => lacking(given, entry).every((name) => votersOf(given, name).length < servers.length),
     },
   },
-  generate(random) {
+  generate(random, wantsNone) {
     const logs = reachLogs(random);
     if (logs === undefined || allEntries({ logs }).length > maxChoices) return undefined;
+    if (wantsNone) {
+      // All servers share the first entry, so take the same history without it.
+      const rest = servers.map((name) => [name, logs[name]!.slice(1)] as const);
+      return rest.every(([, log]) => log.length > 0) ? { logs: Object.fromEntries(rest) } : undefined;
+    }
     // Short answers are far more frequent than long ones, and would reward a guess.
     const safeCount = entriesOf(logs["A"]!).filter((entry) => threatTo({ logs }, entry) === undefined).length;
     return random.chance([0, 0.075, 0.08, 0.27][safeCount] ?? 1) ? { logs } : undefined;
@@ -103,7 +109,7 @@ export const safeEntries: ProblemKind<Given> = {
     };
     return {
       title: `How ${entry} is lost`,
-      why: `${winner} lacks entry ${entry}, and can win with the votes of ${list(voters)}, because its log is at least as up to date as theirs. It then makes the other logs match its own.`,
+      why: `${without.length < majority ? "Being on a majority is not enough. " : ""}${winner} lacks entry ${entry}, and can win with the votes of ${list(voters)}, because its log is at least as up to date as theirs. It then makes the other logs match its own.`,
       figure: draw(given, entry, voteOf),
       run() {
         const run = election(given.logs, [], winner);

@@ -2,6 +2,7 @@
 import { figure } from "../../draw/figure";
 import type { Figure } from "../../draw/figure/types";
 import { list } from "../../draw/words";
+import type { Random } from "../../model/clients";
 import * as is from "../checks";
 import type { ProblemKind } from "../kind";
 
@@ -46,9 +47,51 @@ function draw({ steps }: Given, pairs: readonly Pair[] = [], tone: "focus" | "ba
   });
 }
 
+/** A lost update or write skew between two transactions, with the third one's steps anywhere. */
+function drawAnomaly(random: Random): Given {
+  const [names, used] = [random.shuffled(transactions), random.shuffled(rows)];
+  const read = [used[0]!, used[random.index(2)]!];
+  const steps = [
+    ...[0, 1].map((index): Step => ({ by: names[index]!, action: "read", row: read[index]! })),
+    ...random.shuffled([0, 1]).map((index): Step => ({ by: names[index]!, action: "write", row: read[1 - index]! })),
+  ];
+  for (const row of used.slice(1))
+    steps.splice(random.index(steps.length + 1), 0, {
+      by: names[2]!,
+      action: random.pick(["read", "write"] as const),
+      row,
+    });
+  return { steps };
+}
+
+/** The conflicts that contradict each other, and the anomaly's name if it has one. */
+function explainCycle(given: Given): { why: string; figure: Figure } {
+  const cycleOfTwo = (pairs: readonly Pair[]): readonly Pair[] | undefined =>
+    pairs
+      .flatMap((pair) => pairs.map((other) => [pair, other] as const))
+      .find(([pair, other]) => pair[0].by === other[1].by && pair[1].by === other[0].by);
+  const anomaly = cycleOfTwo(conflictsIn(given, ([first, second]) => !isWrite(first) && isWrite(second)));
+  const cycle = anomaly ?? cycleOfTwo(conflictsIn(given)) ?? conflictsIn(given);
+  const demands = cycle.map(
+    ([first, second]) =>
+      `${first.by} ${first.action}s ${first.row} before ${second.by} ${second.action}s it, so ${first.by} must come before ${second.by}.`,
+  );
+  const name = anomaly && (anomaly[0]![0].row === anomaly[1]![0].row ? "a lost update" : "write skew");
+  return {
+    why: `${demands.join(" ")} No order can follow this cycle${name ? `, which is ${name}` : ""}.`,
+    figure: draw(given, cycle, "bad"),
+  };
+}
+
 export const serialOrders: ProblemKind<Given> = {
   id: "21-isolation/serial-orders",
   section: "Two doctors",
+  none: {
+    claim: "No serial order is equivalent: the run is not conflict-serializable.",
+    mistake: "a read before a write is free",
+    isCentral: true,
+    explain: explainCycle,
+  },
   mistakes: {
     "the order of finishing decides": {
       hint: "Did you order the transactions by their last steps? Only conflicts fix the order, so a transaction that ends last may come first.",
@@ -68,7 +111,8 @@ export const serialOrders: ProblemKind<Given> = {
       holds: rule(([first, second]) => isWrite(first) !== isWrite(second)),
     },
   },
-  generate(random) {
+  generate(random, wantsNone) {
+    if (wantsNone) return drawAnomaly(random);
     const steps = random
       .shuffled([...transactions, ...transactions])
       .map((by): Step => ({ by, action: random.pick(["read", "write"] as const), row: random.pick(rows) }));

@@ -46,6 +46,11 @@ export const timestamps: ProblemKind<Given> = {
   id: "07-clocks/timestamps",
   section: "Vector clocks",
   hasOneAnswer: true,
+  none: {
+    claim: "The clock is none of these.",
+    mistake: "a receipt does not count",
+    explain: (given) => timestamps.explain(given, textOf(trueClock(given))),
+  },
   mistakes: {
     "a receipt does not count": {
       hint: "Did you skip the receipts? Receiving a message is an event too, so the receiver adds one to its own counter.",
@@ -54,24 +59,26 @@ export const timestamps: ProblemKind<Given> = {
     "the vectors are added": {
       hint: "Did you add the two vectors? That counts some events twice. The receiver keeps the larger of each pair of counters.",
       holds: rule(adding),
+      needs: (given) => eventOf(given, given.asked).sender !== undefined,
     },
     "everything earlier counts": {
       hint: "Did you count everything further left? A node learns of another node’s events only through messages.",
       holds: rule(allKnowing),
     },
   },
-  generate(random) {
+  generate(random, wantsNone) {
     const events = drawEvents(random);
     if (events === undefined) return undefined;
     const given = { events, asked: random.pick(eventNames.slice(-3)) };
     const vectors = [trueClock, withoutReceipts, adding, allKnowing].map((clock) => clock(given));
     const offered = new Map(vectors.map((vector) => [textOf(vector), vector]));
     // A neighbour of any offer, so that the right one is not the centre of them all.
-    while (offered.size < offeredCount) {
+    while (offered.size < offeredCount + (wantsNone ? 1 : 0)) {
       const [vector, index] = [random.pick([...offered.values()]), random.index(nodes.length)];
       const neighbour = vector.with(index, Math.abs(vector[index]! + random.pick([-1, 1])));
       offered.set(textOf(neighbour), neighbour);
     }
+    if (wantsNone) offered.delete(textOf(trueClock(given)));
     return { ...given, offered: random.shuffled([...offered.values()]) };
   },
   read(value) {
@@ -98,14 +105,18 @@ export const timestamps: ProblemKind<Given> = {
         ? `no event of ${name}`
         : `${count(names.length, "event")} of ${name} (${names.join(", ")})`;
     };
-    const [right, offer] = [trueClock(given), given.offered.find((vector) => textOf(vector) === choice)!];
-    const wrong = nodes.filter((_, index) => offer[index] !== right[index]);
+    const [right, offer] = [trueClock(given), given.offered.find((vector) => textOf(vector) === choice)];
+    const wrong = nodes.filter((_, index) => offer && offer[index] !== right[index]);
     const start = `The clock counts ${asked.name} and the events that happened before it`;
     return wrong.length === 0
-      ? { title: `Why ${choice}`, why: `${start}: ${list(nodes.map(knownOf))}.`, figure: draw(given, known) }
+      ? {
+          title: `Why ${choice}`,
+          why: `${start}: ${list(nodes.map(knownOf))}. That makes ${choice}.`,
+          figure: draw(given, known),
+        }
       : {
           title: `Why not ${choice}`,
-          why: `${start}. These include ${list(wrong.map(knownOf))}, but ${choice} counts ${list(wrong.map((name) => `${offer[nodes.indexOf(name)]} for ${name}`))}.`,
+          why: `${start}. These include ${list(wrong.map(knownOf))}, but ${choice} counts ${list(wrong.map((name) => `${offer![nodes.indexOf(name)]} for ${name}`))}.`,
           figure: draw(given, known),
         };
   },

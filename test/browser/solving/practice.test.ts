@@ -13,9 +13,14 @@ const chapter = "15-raft-log";
 const id = `${chapter}/next-leader`;
 const round = roundOf(kindOf(id), 1);
 const rightOf = (index: number) => mark(round[index]!, []).right;
-const byLength = kindOf(id)
-  .choices(round[0]!.given)
-  .filter((choice) => kindOf(id).mistakes["the longer log wins"]!.holds(round[0]!.given, choice));
+/** An answer to the first problem that follows one of the usual mistakes. */
+const mistaken = Object.values(kindOf(id).mistakes)
+  .map((mistake) =>
+    kindOf(id)
+      .choices(round[0]!.given)
+      .filter((choice) => mistake.holds(round[0]!.given, choice)),
+  )
+  .find((choices) => mark(round[0]!, choices).hint !== undefined)!;
 const question = { id: `${chapter}/enough`, question: "Are two servers enough?", choices: ["yes", "no"] };
 
 let browser: Browser;
@@ -71,8 +76,8 @@ test("a round is answered by mouse and keys, explained with its run, goes on aft
   await server.start();
   try {
     const { page, card, faults } = await visit(chapter, {}, server);
-    await answer(card, byLength);
-    await card.getByText("Did you compare lengths?").waitFor();
+    await answer(card, mistaken);
+    await card.getByText(mark(round[0]!, mistaken).hint!).waitFor();
     await card.getByRole("button", { name: `Explain ${rightOf(0)[0]}` }).click();
     await card.getByText(`If ${rightOf(0)[0]} times out first`).waitFor();
     await card.getByRole("button", { name: "Play the run" }).click();
@@ -83,7 +88,8 @@ test("a round is answered by mouse and keys, explained with its run, goes on aft
     await card.getByRole("checkbox").first().focus();
     for (const index of [1, 2, 3]) {
       // oxlint-disable-next-line no-await-in-loop -- one key after the other
-      for (const key of [...rightOf(index), "Enter", "Enter"]) await page.keyboard.press(key);
+      for (const key of [...rightOf(index).map((choice) => choice[0]!), "Enter", "Enter"])
+        await page.keyboard.press(key);
     }
     await card.getByText("You solved 3 of 4.").waitFor();
     expect(faults).toEqual([]);
@@ -103,6 +109,21 @@ test("on a phone a link's problem is answered by touch, and a damaged link is re
   expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
   await page.goto(address.slice(0, -9));
   await page.getByText("This link cannot be opened: it is incomplete or damaged.").waitFor();
+});
+
+test("on a phone a seat is explained by two runs, and “none of these” excludes the other choices", async () => {
+  const { page, card, faults } = await visit("", { viewport: { width: 390, height: 800 } });
+  const given = { scene: "in-doubt", claims: ["cCommit", "cAbort", "split"] };
+  await page.goto(
+    `${site.origin}/index.html#${fragmentOf({ kind: "17-two-and-three-phase-commit/you-are-in-a-commit", given })}`,
+  );
+  await answer(card, ["C has decided to commit", "none of these", "C has decided to abort"]);
+  await card.getByText("Did you take silence for an abort?").waitFor();
+  await card.getByText("Not so, but you see the same", { exact: true }).waitFor();
+  await card.getByRole("button", { name: "Play the run" }).click();
+  await card.getByRole("group", { name: /^Player/ }).waitFor();
+  expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
+  expect(faults).toEqual([]);
 });
 
 test("a presented problem counts hands, and is not saved as the teacher's answer", async () => {
@@ -137,7 +158,7 @@ async function dueOn(page: Page, day: number): Promise<string | null> {
 test("a miss comes back the next day, also after an export and an import, and then waits three days", async () => {
   const { page, card } = await visit(chapter);
   await page.clock.setSystemTime(new Date(2031, 0, 1, 20));
-  await answer(card, byLength);
+  await answer(card, mistaken);
   await cellOf(page, "ask").getByRole("button", { name: "yes", exact: true }).click();
   await cellOf(page, "ask").getByRole("button", { name: /%/ }).last().click();
   await cellOf(page, "ask").getByText("Two of five are no majority.").waitFor();

@@ -3,8 +3,11 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import type { ProblemKind } from "../../../lib/problems/kind";
 import { kinds } from "../../../lib/problems/kinds";
+import { noneOfThese } from "../../../lib/problems/none";
 import { aimsOf, drawProblem, mark, readProblem, roundOf } from "../../../lib/problems/problem";
 import type { Problem } from "../../../lib/problems/problem";
+import { sampledIf } from "../../support/sample";
+import { centralCases } from "./central-cases";
 
 const seeds = 200;
 const here = (path: string): URL => new URL(path, import.meta.url);
@@ -26,13 +29,24 @@ function* damaged(value: unknown, replacement: unknown): Generator<unknown> {
 
 const nameOf = (kind: ProblemKind): string => kind.id.split("/")[1]!;
 
+const withoutNone = (choices: readonly string[]) => choices.filter((choice) => choice !== noneOfThese);
+
+/** The kind's second solver. The seats have none here, because `seats.test.ts` explores all their scenes. */
+async function oracleOf(name: string): Promise<(given: unknown, choices: readonly string[]) => readonly string[]> {
+  expect(readFileSync(here(`oracles/${name}.ts`), "utf8"), "an oracle imports nothing").not.toMatch(/^import /m);
+  const { oracle } = await import(`./oracles/${name}.ts`);
+  return (given, choices) => {
+    const found = (oracle(given, withoutNone(choices)) as string[]).filter((choice) => choices.includes(choice));
+    return found.length > 0 ? found : [noneOfThese];
+  };
+}
+
 describe.each(kinds.map((kind) => [nameOf(kind), kind] as const))("%s", (name, kind) => {
   const aims = aimsOf(kind);
   const rightOf = (problem: Problem) => mark(problem, []).right;
 
   test("on 200 seeds the oracle agrees, and no blind guess solves over a quarter", { tags: "long" }, async () => {
-    expect(readFileSync(here(`oracles/${name}.ts`), "utf8"), "an oracle imports nothing").not.toMatch(/^import /m);
-    const { oracle } = await import(`./oracles/${name}.ts`);
+    const oracle = "scenes" in kind ? undefined : await oracleOf(name);
     const problems = Array.from({ length: seeds }, (_, seed) =>
       drawProblem(kind, aims[seed % aims.length]!, `${seed}`),
     );
@@ -40,7 +54,8 @@ describe.each(kinds.map((kind) => [nameOf(kind), kind] as const))("%s", (name, k
     const choices = problems.map(({ given }) => kind.choices(given));
     for (const [seed, problem] of problems.entries()) {
       const json = JSON.stringify(problem);
-      expect(oracle(JSON.parse(json).given, choices[seed]).toSorted(), json).toEqual(answers[seed]!.toSorted());
+      if (oracle)
+        expect(oracle(JSON.parse(json).given, choices[seed]!).toSorted(), json).toEqual(answers[seed]!.toSorted());
       expect(readProblem(JSON.parse(json))).toEqual(problem);
       expect(new Set(choices[seed]).size, json).toBe(choices[seed]!.length);
       expect(answers[seed]!.length, json).toBeLessThanOrEqual(kind.hasOneAnswer ? 1 : Infinity);
@@ -48,8 +63,12 @@ describe.each(kinds.map((kind) => [nameOf(kind), kind] as const))("%s", (name, k
     const guesses = {
       "by name": bestGuess(answers),
       "by position": bestGuess(answers.map((answer, seed) => answer.map((choice) => choices[seed]!.indexOf(choice)))),
-      "ticking all": answers.filter((answer, seed) => answer.length === choices[seed]!.length).length / seeds,
+      "ticking all":
+        answers.filter((answer, seed) => answer.length === withoutNone(choices[seed]!).length).length / seeds,
     };
+    expect(answers.flat().includes(noneOfThese), "it is offered exactly if it can be right").toBe(
+      choices.flat().includes(noneOfThese),
+    );
     if (process.env["DISTLAB_GUESSES"]) console.log(name, guesses);
     expect(Object.entries(guesses).filter(([, share]) => share > 0.25)).toEqual([]);
     expect(new Set(problems.map((problem) => JSON.stringify(problem))).size).toBeGreaterThan(seeds / 2);
@@ -66,6 +85,20 @@ describe.each(kinds.map((kind) => [nameOf(kind), kind] as const))("%s", (name, k
       expect(mistake.hint, "a hint asks, since the answer may fit by chance").toMatch(/^[^.]+\? /);
     }
   });
+
+  for (const rounds of [2, 20])
+    test(`each of ${rounds} rounds contains the chapter's central case`, sampledIf(rounds === 2), () => {
+      for (let seed = 1; seed <= rounds; seed++) {
+        const explained = roundOf(kind, seed).map(
+          ({ given }) =>
+            kind
+              .choices(given)
+              .map((choice) => kind.explain(given, choice).why)
+              .join(" ") + JSON.stringify(given),
+        );
+        expect(explained, `round ${seed}`).toContainEqual(expect.stringMatching(centralCases[name]!));
+      }
+    });
 
   test("every choice is explained, in a figure that fits a phone and by a run that is safe", { tags: "long" }, () => {
     for (const { given } of roundOf(kind, 1)) {

@@ -1,9 +1,10 @@
 /** Marking an answer, and a round as text. */
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { figure } from "../../../lib/draw/figure";
 import { fragmentOf, problemIn } from "../../../lib/problems/link";
 import { roundDrawing } from "../../../lib/problems/practise";
-import { kindOf, mark, problemLike, readProblem, roundOf } from "../../../lib/problems/problem";
+import { kindOf, mark, problemLike, readProblem, roundLengthOf, roundOf } from "../../../lib/problems/problem";
 
 const id = "15-raft-log/next-leader";
 const logs = { A: [1, 1, 2, 2, 2, 4], B: [1, 1, 2, 2, 2], C: [1, 1, 2], D: [1, 1, 3], E: [1] };
@@ -25,7 +26,8 @@ test("in the library's Raft, exactly the servers of the right answer win their e
   for (const each of [problem, ...roundOf(kind, 1)]) {
     const wins = (name: string) =>
       (figure.moment(kind.explain(each.given, name).run!(), "end").states[name] as { role: string }).role === "leader";
-    expect(kind.choices(each.given).filter(wins)).toEqual(mark(each, []).right);
+    const servers = kind.choices(each.given).slice(0, -1);
+    expect(servers.filter(wins)).toEqual(servers.filter((name) => kind.holds(each.given, name)));
   }
 });
 
@@ -60,4 +62,28 @@ test("a problem like a missed one is new, and exposes the same misconception", (
     .filter((name) => kind.mistakes["the longer log wins"]!.holds(next.given, name));
   expect(next).not.toEqual(problem);
   expect(mark(next, byLength).hint).toContain("Did you compare lengths?");
+});
+
+test("“none of these” is marked like any other choice, and an empty list in the cell means it", () => {
+  const stuck = readProblem({ kind: id, given: { logs, down: ["C", "D", "E"] } });
+  expect(mark(stuck, ["none of these"])).toMatchObject({ isRight: true, claim: "No server can win." });
+  expect(mark(stuck, ["A", "none of these"]).isRight).toBe(false);
+  expect(mark(problem, ["none of these"])).toMatchObject({ isRight: false, claim: "A and D can win." });
+  expect(String(roundDrawing("21-isolation/serial-orders", { mine: [[], [], [], []] }))).toContain("solved 1 of 4");
+});
+
+test("a round of retries begins with one payment", () => {
+  for (let round = 1; round <= 10; round++)
+    expect(String(roundDrawing("05-two-generals/retries", { round }))).toContain("makes one payment");
+});
+
+test("links of release 0.2.0 keep their questions and answers, and its rounds their lengths", () => {
+  const released = JSON.parse(readFileSync(new URL("released-links.json", import.meta.url), "utf8"));
+  for (const { link, ...expected } of released) {
+    const opened = problemIn(link);
+    const kind = kindOf(opened.kind);
+    expect({ title: kind.ask(opened.given).title, right: mark(opened, []).right, length: roundLengthOf(kind) }).toEqual(
+      expected,
+    );
+  }
 });

@@ -270,7 +270,7 @@ describe("what may be imported", () => {
   it.each([
     ['import { raft } from "distlab"; export const f = raft;', /the value raft may not be imported.*only types/],
     ['import fs from "node:fs"; export const f = fs;', /imports "node:fs".*types only/],
-    ['export { receive } from "../../../solutions/05-two-generals/idempotent-receiver";', /imports "..\/..\/solutions/],
+    ['export { receive } from "../../solutions/05-two-generals/idempotent-receiver";', /imports "..\/..\/solutions/],
     ['export const f = () => import("fs");', /loads "fs" while it runs/],
     ['declare const require: any; export const f = require("fs");', /loads "fs" while it runs/],
     ["export const = 3;", /line 1 is not TypeScript/],

@@ -15,38 +15,33 @@ beforeAll(async () => {
   context = await newContext(browser, server);
 });
 
-test(
-  "DynamoDB 2025: from a link to the moment before, and saved by one lost message",
-  { tags: "sample" },
-  async () => {
-    const { page, faults } = await open(context, server, "famous-failures");
-    await page.goto(`${server.origin}/famous-failures.html#section-dynamodb-2025`);
-    await page.reload();
-    const cell = cellOf(page, "dynamodb-run");
-    const player = cell.getByRole("group", { name: /^Player/ }).first();
-    await player.waitFor();
-    expect(await page.getByRole("heading", { name: "DynamoDB, 2025" }).isVisible()).toBe(true);
-    const moment = player.getByRole("slider", { name: "Moment" });
-    expect(await moment.getAttribute("aria-valuetext")).toMatch(/^139 ms/);
-    // What is to come is hidden, but not half of the words beside the message that matters now.
-    const heightOf = async (part: Locator): Promise<number> => Number(await part.getAttribute("y"));
-    const baseLine = await heightOf(player.locator(".dlp-main text").filter({ hasText: "Apply 2" }).last());
-    expect(await heightOf(player.locator("rect.dlp-line"))).toBeGreaterThanOrEqual(baseLine + 3);
+test("DynamoDB 2025: from a link to the moment before, and saved by one lost message", { tags: "sample" }, async () => {
+  const { page, faults } = await open(context, server, "famous-failures");
+  await page.goto(`${server.origin}/famous-failures.html#section-dynamodb-2025`);
+  await page.reload();
+  const cell = cellOf(page, "dynamodb-run");
+  const player = cell.getByRole("group", { name: /^Player/ }).first();
+  await player.waitFor();
+  expect(await page.getByRole("heading", { name: "DynamoDB, 2025" }).isVisible()).toBe(true);
+  const moment = player.getByRole("slider", { name: "Moment" });
+  expect(await moment.getAttribute("aria-valuetext")).toMatch(/^139 ms/);
+  // What is to come is hidden, but not half of the words beside the message that matters now.
+  const heightOf = async (part: Locator): Promise<number> => Number(await part.getAttribute("y"));
+  const baseLine = await heightOf(player.locator(".dlp-main text").filter({ hasText: "Apply 2" }).last());
+  expect(await heightOf(player.locator("rect.dlp-line"))).toBeGreaterThanOrEqual(baseLine + 3);
 
-    const verdictAfter = async (choice: RegExp): Promise<string> => {
-      await player.getByRole("button", { name: "What if …" }).click();
-      await cell.getByRole("button", { name: choice }).click({ timeout: 60_000 });
-      const verdict = await cell.locator(".future-verdict").innerText();
-      await cell.getByRole("button", { name: "Undo" }).click();
-      return verdict;
-    };
-    expect(await verdictAfter(/^Apply.* enactor1 → dns is lost$/)).toBe("Prevented, with one change");
-    expect(await verdictAfter(/^enactor1 crashes$/)).toMatch(/^It still fails, at \d+ ms: plan 2 is in force/);
-    expect(await verdictAfter(/^dns crashes$/)).toMatch(/^It fails in another way, at [\d.]+ ms: dns is down/);
-    expect(faults).toEqual([]);
-  },
-  120_000,
-);
+  const verdictAfter = async (choice: RegExp): Promise<string> => {
+    await player.getByRole("button", { name: "What if …" }).click();
+    await cell.getByRole("button", { name: choice }).click({ timeout: 60_000 });
+    const verdict = await cell.locator(".future-verdict").innerText();
+    await cell.getByRole("button", { name: "Undo" }).click();
+    return verdict;
+  };
+  expect(await verdictAfter(/^Apply.* enactor1 → dns is lost$/)).toBe("Prevented, with one change");
+  expect(await verdictAfter(/^enactor1 crashes$/)).toMatch(/^It still fails, at \d+ ms: plan 2 is in force/);
+  expect(await verdictAfter(/^dns crashes$/)).toMatch(/^It fails in another way, at [\d.]+ ms: dns is down/);
+  expect(faults).toEqual([]);
+});
 
 test("Your turn opens the choices after the run's end, and a prevented failure leads on and gets its tick", async () => {
   const page = await context.newPage();

@@ -37,7 +37,6 @@ test(
     expect(out).toMatch(/^ok\nok\n"red-ish"\n.*\n4 operations acknowledged, 0 without an answer\nlinearizable/);
     expect(status).toBe(0);
   },
-  120_000,
 );
 
 test("a store that saves nothing is found out after a kill -9 from outside", async () => {

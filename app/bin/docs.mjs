@@ -14,7 +14,7 @@ const subjects = {
   "Many runs, and shrinking": ["adversary/", "seeds/"],
   "Model checking": ["verify/"],
   Histories: ["verify/history/", "trace/history.ts"],
-  "Drawings and figures": ["draw/"],
+  "Drawings and figures": ["draw/", "narrators/"],
   "What if": ["what-if/"],
   "Data structures and formulas": ["structures/"],
   "Protocols: messaging, services and streams": ["protocols/messaging/", "protocols/services/", "protocols/streams/"],

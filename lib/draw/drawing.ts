@@ -51,7 +51,8 @@ export function textual(renderRichFormats: () => MimeBundle, renderText: () => s
   return Object.freeze(Object.defineProperty(drawing, inspectSymbol, { value: cachedText }));
 }
 
-function once<Value>(compute: () => Value): () => Value {
+/** Computes a value when it is first needed. */
+export function once<Value>(compute: () => Value): () => Value {
   let cache: { readonly value: Value } | undefined;
   return () => (cache ??= { value: compute() }).value;
 }

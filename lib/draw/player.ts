@@ -2,12 +2,14 @@
 import { checkOneOf } from "../options/errors";
 import type { Traced } from "../trace/replay";
 import type { MimeBundle, Picture } from "./drawing";
-import { picture } from "./drawing";
+import { once, picture } from "./drawing";
 import type { Shape } from "./element";
 import { markup } from "./element";
 import type { MachinesSnapshot } from "./machines/still";
 import { renderMachinesSnapshot } from "./machines/still";
-import { modelOf } from "./player/build";
+import { checkNarration, isNarrated, narratedModelOf } from "./narration/build";
+import type { NarratedModel } from "./narration/facts";
+import { renderStops } from "./narration/still";
 import { playerHtml, viewScript } from "./player/html";
 import { checkMeaning, withFiguresIfPossible } from "./player/meaning";
 import type { PlayerModel } from "./player/model";
@@ -35,7 +37,7 @@ export { playerModel, playerPlan };
  */
 export function player<Run extends Traced>(run: Run, options?: PlayerOptions<Run>): Picture;
 export function player(run: Traced, options: PlayerOptions = {}): Picture {
-  const { begin, verdict, picture: initialView = "diagram", ...diagramOptions } = options;
+  const { begin, verdict, picture: initialView = "diagram", narrator: _, stops: __, ...diagramOptions } = options;
   // The "machines" view shows the nodes as animated boxes.
   checkOneOf("picture", initialView, ["diagram", "machines"]);
   if (verdict !== undefined && typeof verdict !== "function")
@@ -51,14 +53,29 @@ export function player(run: Traced, options: PlayerOptions = {}): Picture {
   checkMeaning(run, options);
   // The static fallback is shown as an image, where tooltips do not work.
   const svg = (): string => markup(withoutTooltips(paint(layoutOf(plan))));
+  checkNarration(run, options);
+  const model = once(() => playerModel(run, options));
+  if (isNarrated(options)) {
+    // A window without any step has no story.
+    const still = once(() =>
+      model().narration
+        ? renderStops(model() as NarratedModel, typeof begin === "number" ? begin : Infinity)
+        : { svg: svg(), words: textOf(plan) },
+    );
+    return picture({
+      svg: () => still().svg,
+      text: () => still().words,
+      richer: () => interactiveOutputs(run, options, model(), "", still()),
+    });
+  }
   if (initialView === "diagram")
-    return picture({ svg, text: () => textOf(plan), richer: () => interactiveOutputs(run, options, svg()) });
+    return picture({ svg, text: () => textOf(plan), richer: () => interactiveOutputs(run, options, model(), svg()) });
   const machinesSnapshot = (): MachinesSnapshot =>
-    renderMachinesSnapshot(playerModel(run, options), begin !== undefined && begin !== "start");
+    renderMachinesSnapshot(model(), begin !== undefined && begin !== "start");
   return picture({
     svg: () => machinesSnapshot().svg,
     text: () => `${machinesSnapshot().words}\n\n${textOf(plan)}`,
-    richer: () => interactiveOutputs(run, options, svg(), machinesSnapshot()),
+    richer: () => interactiveOutputs(run, options, model(), svg(), machinesSnapshot()),
   });
 }
 
@@ -81,10 +98,10 @@ function withoutTooltips(diagram: Shape): Shape {
 function interactiveOutputs(
   run: Traced,
   options: PlayerOptions,
+  model: PlayerModel,
   svg: string,
   machinesSnapshot?: MachinesSnapshot,
 ): MimeBundle {
-  const model = playerModel(run, options);
   const { name, html } = playerHtml(model, svg, viewScript(), machinesSnapshot);
   rememberRun(name, { run, options });
   return { [playerMimeType]: model, "text/html": html };
@@ -124,22 +141,29 @@ export function playerModels(
   // Each plan gets the other run's items as `beside`, so that both are laid out to one scale.
   const [story, secondStory] = [storyInWindow(firstRun), storyInWindow(secondRun)];
   const secondHighlight = secondRun.trace.events.findLastIndex((event) => event.at <= at);
+  // Fixed stops are true only of the run that they were written for.
+  const { stops: _, ...changedOptions } = options;
   return [
     {
       ...withFiguresIfPossible(
-        modelOf(firstRun, { ...firstPlan, to, story, beside: secondStory }, highlight),
+        narratedModelOf(firstRun, { ...firstPlan, to, story, beside: secondStory }, highlight, changedOptions),
         firstRun,
         options,
       ),
-      whole: true,
+      whole: !options.narrator,
     },
     {
       ...withFiguresIfPossible(
-        modelOf(secondRun, { ...secondPlan, from, to, story: secondStory, beside: story }, secondHighlight),
+        narratedModelOf(
+          secondRun,
+          { ...secondPlan, from, to, story: secondStory, beside: story },
+          secondHighlight,
+          changedOptions,
+        ),
         secondRun,
         options,
       ),
-      whole: true,
+      whole: !options.narrator,
     },
   ];
 }

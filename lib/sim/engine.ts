@@ -6,6 +6,7 @@
 import { ownField } from "../model/data";
 import type { Data, Envelope, Millis, NodeId, World } from "../protocol";
 import type { HandlerError } from "../step";
+import type { TimerChange } from "../trace/replay";
 import type { Trace } from "../trace/trace";
 import { Network } from "./network";
 import { Cluster } from "./cluster";
@@ -71,7 +72,11 @@ export class Engine implements Scheduler<TimedNode> {
   /** The number of events at the current instant, counted in units of `eventsPerProgressCheck`. */
   private eventsThisInstant = 0;
 
-  constructor(readonly options: CheckedOptions) {
+  constructor(
+    readonly options: CheckedOptions,
+    /** If given, receives every change of a timer. */
+    private readonly timerChanges?: TimerChange[],
+  ) {
     const { protocols, clients, seed, until } = options;
     this.countsBytes = options.network.countBytes === true;
     this.recording = new Recording(options.trace, this.countsBytes, options.nodes);
@@ -305,6 +310,7 @@ export class Engine implements Scheduler<TimedNode> {
     if (previousSlot !== undefined) queue.cancel(previousSlot);
     const firesMs = queue.nowMs + node.clock.trueDuration(localMs);
     node.timers.set(timer, queue.add(firesMs, new TimerFiring(timer, node)));
+    this.timerChanges?.push({ event: this.recording.columns.length - 1, node: node.id, name: timer, dueAt: firesMs });
   }
 
   cancelTimer(node: TimedNode, timer: string): void {
@@ -312,6 +318,7 @@ export class Engine implements Scheduler<TimedNode> {
     if (slot === undefined) return;
     this.queue.cancel(slot);
     node.timers.delete(timer);
+    this.timerChanges?.push({ event: this.recording.columns.length - 1, node: node.id, name: timer });
   }
 
   /** Resumes the node's client script after `ms`, unless `stopWaiting` cancels that first. */

@@ -3,7 +3,7 @@ import type { Nodes, StatesOf } from "../model/node-states";
 import { watchGuards } from "../options/remarks";
 import type { AnyProtocol, Data, Millis, NodeId, Operation } from "../protocol";
 import { withDeterminismChecks } from "../step/machine";
-import type { Scalings } from "../trace/replay";
+import type { Scalings, TimerChange } from "../trace/replay";
 import type { Trace } from "../trace/trace";
 import { Engine } from "./engine";
 import type { Ending, Violation } from "./engine";
@@ -126,6 +126,12 @@ class FinishedRun implements Run {
     // Load can be scaled only if a node generates it on a timer.
     const hasWorkTimer = Object.values(this.protocols).some(({ workTimer }) => workTimer !== undefined);
     return { ...(hasWorkTimer ? { load: factorsOf("scaleLoad") } : {}), latency: factorsOf("scaleLatency") };
+  }
+
+  timerChanges(): readonly TimerChange[] {
+    const changes: TimerChange[] = [];
+    withDeterminismChecks(() => new Engine(checkOptions(this.options), changes).run());
+    return changes;
   }
 
   toString(): string {

@@ -89,15 +89,20 @@ export function momentsOf<Run extends Traced>(run: Run): (event: number) => RunM
   };
 }
 
-/** The last event of the step that an event belongs to: a handler's sends and saves follow it in the trace. */
+/**
+ * The last event of the step that an event belongs to. A handler's sends and saves follow it in the trace, and so does
+ * what the network does to a message as it is sent.
+ */
 export function endOfStep({ trace: { events } }: Traced, event: number): number {
-  let last = event;
-  while (
-    ["send", "save", "complete"].includes(events[last + 1]?.kind ?? "") &&
-    events[last + 1]!.at === events[event]!.at
-  )
-    last++;
-  return last;
+  const first = events[event]!;
+  const node = "node" in first ? first.node : "from" in first ? first.from : undefined;
+  for (let last = event; ; last++) {
+    const [previous, next] = [events[last]!, events[last + 1]];
+    if (next?.at !== first.at) return last;
+    const isEffect = (next.kind === "send" || next.kind === "save" || next.kind === "complete") && next.node === node;
+    const isFate = next.kind !== "send" && "to" in next && "to" in previous && next.id === previous.id;
+    if (!isEffect && !isFate) return last;
+  }
 }
 
 /**

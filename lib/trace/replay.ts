@@ -18,6 +18,16 @@ export interface Traced {
   readonly isOrdered?: boolean;
   /** The changes of load and latency. Only simulations have them. */
   readonly scalings?: Scalings;
+  /** When timers were set and cancelled, which a trace does not record. A simulation runs again to find out. */
+  timerChanges?(): readonly TimerChange[];
+}
+
+/** A timer is set, or without `dueAt` cancelled, after the trace's event with the index `event`. */
+export interface TimerChange {
+  readonly event: number;
+  readonly node: NodeId;
+  readonly name: string;
+  readonly dueAt?: number;
 }
 
 /**

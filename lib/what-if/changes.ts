@@ -16,7 +16,7 @@ import type { GuardRemoval, HandMove, Intervention, RunChange } from "./interven
 import type { Possibilities } from "./messages";
 import { momentAt, timeAfter } from "./moment";
 import type { Moment } from "./moment";
-import { simulateWithChange, isMirror } from "./simulation";
+import { simulateWithChange, isMirror, lengthened } from "./simulation";
 
 /** A changed run, with the changes that produced it. */
 export interface Changed {
@@ -40,29 +40,34 @@ export const isHandMove = <Change extends Intervention | HandMove>(change: Chang
 
 /**
  * Makes changes one after the other, each to the run that the earlier ones have left.
+ * @param continuesMs how long a simulation goes on after each change, at least. Default: until its own limit.
  * @throws RangeError where a change is malformed, or not possible at its moment
  * @example
  * const run = simulate({ protocol: changRoberts({ members: 3 }), network: { latencyMs: 10 } });
  * withChanges(run, [{ at: 5, kind: "crash", node: "C" }]).story; // → ["C crashes at 5 ms"]
  */
-export function withChanges(run: Traced, changes: readonly RunChange[]): Changed {
+export function withChanges(run: Traced, changes: readonly RunChange[], continuesMs?: Millis): Changed {
   if (!Array.isArray(changes) || changes.length > maxChanges)
     throw new OptionError("changes", changes, `a list of at most ${maxChanges} changes`);
-  return (changes as readonly RunChange[]).reduce(applyRunChange, { run, changes: [], story: [] });
+  return (changes as readonly RunChange[]).reduce<Changed>(
+    (before, change) => applyRunChange(before, change, continuesMs),
+    { run, changes: [], story: [] },
+  );
 }
 
 /**
  * Applies one further change to a changed run.
  * @throws RangeError if the change is malformed, or not possible at its moment
  */
-export function applyRunChange(before: Changed, change: RunChange): Changed {
+export function applyRunChange(before: Changed, change: RunChange, continuesMs?: Millis): Changed {
   validateChange(change, `changes[${before.changes.length}]`);
   if (change.kind === "without") return withoutGuard(before, change);
   const { run, changes, story } = before;
   if (isSimulation(run)) {
     if (isHandMove(change))
       throw new RangeError("This run is simulated: you can change its faults, but not choose its steps.");
-    const changedRun = simulateWithChange(run, change.at, change);
+    const longRun = continuesMs === undefined ? run : lengthened(run, Math.ceil(change.at + continuesMs));
+    const changedRun = simulateWithChange(longRun, change.at, change);
     replayFrom(run, changedRun, eventFrom(changedRun, change.at));
     const description = changeText(change, possibilitiesAt(run, change.at), ` at ${timeText("ms", change.at)}`);
     // A new load or latency factor replaces those at the same or later times, except those that were set before a

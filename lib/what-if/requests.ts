@@ -4,6 +4,7 @@
  */
 import { playerModel, playerModels, playerPlan } from "../draw/player";
 import type { PlayerOptions } from "../draw/player";
+import { splitAtNames } from "../draw/narration/model";
 import { stepsOf } from "../draw/player/build";
 import { find } from "../draw/player/find";
 import { fingerprint } from "../draw/player/fingerprint";
@@ -65,7 +66,20 @@ function findTargetRun(player: string, changes: readonly RunChange[]): TargetRun
   // Rerunning the cell can give the same player name another run or other options, so check the cached entry.
   return cachedRun?.original === target.original
     ? { ...cachedRun, options: target.options }
-    : cacheRun({ ...target, ...withChanges(target.original, changes) });
+    : cacheRun({ ...target, ...withChanges(target.original, changes, continuationOf(target)) });
+}
+
+/** How long a narrated run goes on after a change, so that the story can tell its effect. */
+function continuationOf({ original, options: { narrator } }: TargetRun): number | undefined {
+  return narrator && isSimulation(original) ? (narrator.continuesMs ?? original.options.untilMs) : undefined;
+}
+
+/** Calls the nodes in a text what the narrator calls them. */
+function withNames(text: string, { narrator }: PlayerOptions): string {
+  const names = new Map(Object.entries(narrator?.names ?? {}));
+  return splitAtNames(text, [...names.keys()])
+    .map((part) => names.get(part.text) ?? part.text)
+    .join("");
 }
 
 function cacheRun(target: TargetRun): TargetRun {
@@ -95,10 +109,11 @@ function dispatchRequest(target: TargetRun, request: WhatIfRequest): WhatIfAnswe
   if (isSimulation(run)) {
     if (outlook) throw new RangeError("This run is simulated: you can change its faults, but not choose its steps.");
     const at = timeAfter(run.trace, event);
-    if (!change && hasEnded(run, at))
+    const goesOn = run.why === "time" && continuationOf(target) !== undefined;
+    if (!change && !goesOn && hasEnded(run, at))
       throw new RangeError("The run is over at this moment. Go back to an earlier step to change it.");
     if (!change) return possibilitiesAt(run, at);
-    const changed = { ...target, ...applyRunChange(target, { at, ...change }) };
+    const changed = { ...target, ...applyRunChange(target, { at, ...change }, continuationOf(target)) };
     return drawChangedRun(tentative ? changed : cacheRun(changed));
   }
   if (!isPlayable(run)) throw new RangeError("This run is a recording, so you cannot change it.");
@@ -199,7 +214,7 @@ function drawChangedRun(target: TargetRun): ChangedRun {
     ...(isCompared && before.steps.length > 0 ? { before } : {}),
     events: { before: original.trace.events.length, after: events.length },
     changes,
-    story,
+    story: story.map((text) => withNames(text, options)),
     partsAt: divergesAt,
     when: timeText(time, isByHand ? run.schedule.moves.length : changes.at(-1)!.at),
     differences: verdict?.good === false && !failureOf(run) ? differences.map(rewordAsReplacedFailure) : differences,
@@ -211,7 +226,7 @@ function drawChangedRun(target: TargetRun): ChangedRun {
     ...outcomesOf(target),
     ...(verdict ? { verdict: { text: verdict.text, good: verdict.good } } : {}),
     ...(isByHand ? { next: nextStepAfter(run, events.length - 1) } : {}),
-    code: codeOf(run) + guardRemovalCodeOf(changes),
+    code: codeOf(run) + limitCodeOf(target) + guardRemovalCodeOf(changes),
   };
 }
 
@@ -236,6 +251,9 @@ function rewordAsReplacedFailure(difference: Difference): Difference {
 /** Keeps the cell's time window if the change is well within it, and otherwise chooses one around the change. */
 function windowFor({ run, options }: TargetRun, event: number): Pick<PlayerOptions, "window"> {
   const { at } = run.trace.events[event]!;
+  const wholeStory = { window: { fromMs: Math.min(at, options.window?.fromMs ?? 0) } };
+  if (options.narrator)
+    return at <= playerPlan(run, { ...options, ...wholeStory }).to ? wholeStory : { window: { fromMs: at } };
   const { from, to } = playerPlan(run, { ...options, highlight: event });
   const isCutShort = to < Math.min(options.window?.toMs ?? Infinity, run.trace.events.at(-1)!.at);
   if (from <= at && at <= (isCutShort ? (from + 3 * to) / 4 : to)) return {};
@@ -253,6 +271,11 @@ function manualTurningPoints(
 ): readonly number[] {
   if (firstChangeText === undefined || originalPrefix.schedule.moves[divergesAt] === undefined) return [];
   return moveLabel(extendRun(originalPrefix, []), divergesAt) === firstChangeText ? [] : [divergesAt + 1];
+}
+
+function limitCodeOf({ run, original }: TargetRun): string {
+  const isLonger = isSimulation(run) && isSimulation(original) && run.options.untilMs !== original.options.untilMs;
+  return isLonger ? `,\nuntilMs: ${run.options.untilMs}` : "";
 }
 
 function guardRemovalCodeOf(changes: readonly RunChange[]): string {

@@ -46,6 +46,16 @@ export function simulateWithChange(run: Run, atMs: Millis, change: Intervention)
   return simulate({ ...run.options, faults: faultsWithChange(run, atMs, change), onFailure: "report" });
 }
 
+/** The same run with a later time limit. A pause that was to last beyond the old limit lasts beyond the new one. */
+export function lengthened(run: Run, untilMs: Millis): Run {
+  const { untilMs: oldLimit = defaultUntilMs, faults = [] } = run.options;
+  if (untilMs <= oldLimit) return run;
+  const longerFaults = faults.map((fault) =>
+    fault.kind === "pause" && fault.untilMs === oldLimit + 1 ? { ...fault, untilMs: untilMs + 1 } : fault,
+  );
+  return simulate({ ...run.options, faults: longerFaults, untilMs, onFailure: "report" });
+}
+
 type Cut = Moment["cuts"][number];
 
 /** Whether two cuts are the opposite directions of one two-way cut. */

@@ -46,6 +46,8 @@ export function leadingDifference({ outcome, differences: [first] }: ChangedRun)
 /** The screen reader announcement for a changed run. */
 export function announcementOf(changedRun: ChangedRun): string {
   const { verdict, next, story } = changedRun;
+  // A narrated run tells its result one sentence at a time.
+  if (changedRun.model.narration && !next) return `${changedRunTitle(changedRun)} ${verdict?.text ?? ""}`.trim();
   const violations = next?.standings
     .filter(({ state }) => state === "broken")
     .map(({ property }) => `${property}: broken.`);

@@ -80,6 +80,8 @@ interface Properties {
   readonly changedRun: ChangedRun;
   readonly whatIf: WhatIf;
   readonly player: PagePlayer;
+  /** The player's slot in which the header stands, if it is not above the player. */
+  readonly slot?: string | undefined;
   /** Additional action buttons. */
   readonly children?: ComponentChildren;
 }
@@ -109,16 +111,19 @@ function ResultSummary({ changedRun, player }: Omit<Properties, "whatIf">): JSX.
   );
 }
 
-export function ChangedRunHeader({ changedRun, whatIf, player, children }: Properties): JSX.Element {
+export function ChangedRunHeader({ changedRun, whatIf, player, children, slot }: Properties): JSX.Element {
   const { verdict } = changedRun;
   const canUndo = whatIf.undoDepth > 0;
   return (
     <section
       class="future-head"
+      slot={slot}
       aria-label="What came of the change"
       onKeyDown={(event) => event.key !== "Enter" && event.key !== " " && player.onKey(event)}
     >
-      <h3 tabIndex={-1}>{changedRunTitle(changedRun)}</h3>
+      <h3 tabIndex={-1} title={slot && changedRunTitle(changedRun)}>
+        {changedRunTitle(changedRun)}
+      </h3>
       {verdict ? <p class={verdict.good ? "future-verdict is-good" : "future-verdict"}>{verdict.text}</p> : null}
       {hasComparison(changedRun) || changedRun.changes.length > 0 ? (
         <ResultSummary changedRun={changedRun} player={player} />

@@ -20,11 +20,15 @@ import type { NextStep, Possibilities } from "../../../lib/what-if/messages";
 import { kindOfArrow, type ClickTarget, type TargetHit } from "./hit-testing";
 
 /** The title of the clicked item's menu. */
-export function menuTitleOf({ layout: { lanes } }: PlayerModel, target: ClickTarget): string {
+export function menuTitleOf(
+  { layout: { lanes, arrows }, narration, machines }: PlayerModel,
+  target: ClickTarget,
+): string {
   if (target.kind === "node") return lanes[target.lane]!.name;
   if (target.kind === "message") {
     const { arrow } = target;
-    return `${kindOfArrow(arrow)} · ${lanes[arrow.from]!.name} → ${lanes[arrow.to]!.name}`;
+    const label = narration && machines?.flights[arrows.findIndex(({ title }) => title === arrow.title)]?.[0];
+    return `${label || kindOfArrow(arrow)} · ${lanes[arrow.from]!.name} → ${lanes[arrow.to]!.name}`;
   }
   const names = lanes.map(({ name }) => name);
   if (target.kind === "link") return `Link ${names[target.ends[0]]} – ${names[target.ends[1]]}`;

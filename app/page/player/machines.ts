@@ -12,9 +12,13 @@ import {
   describeMessageDot,
   usualLatency,
 } from "../../../lib/draw/machines/moment";
-import type { MachinesModel, MachinesMoment, Point, Position } from "../../../lib/draw/machines/moment";
+import type { Link, MachinesModel, MachinesMoment, Point, Position } from "../../../lib/draw/machines/moment";
 import { paintLinks, paintMachine, paintPoints, spotOf } from "../../../lib/draw/machines/paint";
 import { pointBetweenBoxes, layOutMachines, type MachinesLayout, type Spot } from "../../../lib/draw/machines/places";
+import type { NarratedModel } from "../../../lib/draw/narration/facts";
+import type { Stop } from "../../../lib/draw/narration/model";
+import { paintNarrated } from "../../../lib/draw/narration/paint";
+import { layOutNarrated, type NarratedLayout } from "../../../lib/draw/narration/places";
 import { html, svgElement } from "../../../lib/draw/player/view/dom";
 import type { Arrow } from "../../../lib/draw/space/layout";
 import { machinesStyle } from "./machines-style";
@@ -53,13 +57,15 @@ export class MachinesView {
   readonly #stage = html("div", { class: "dlm-stage" }, this.#drawing);
   readonly #machineOverlayList = html("ul", { "aria-label": "Machines" });
   readonly #messageOverlayList = html("ul", { "aria-label": "Messages" });
+  /** The links of a narrated run, for the keyboard. The pointer finds them along their whole length. */
+  readonly #linkOverlayList = html("ul", { "aria-label": "Links", class: "dlm-links", hidden: "" });
   readonly #cutLinkList = html("ul", { "aria-label": "Cut links", class: "dlm-words" });
   /** Each message's button, reused across frames so that it retains the focus. */
   readonly #buttons = new Map<Arrow, HTMLElement>();
   /** The original run's typical latency. It sets the pace of changed runs too, so that higher latency looks slower. */
   readonly #typicalLatency: number;
   #model!: MachinesModel;
-  #layout!: MachinesLayout;
+  #layout!: MachinesLayout | NarratedLayout;
   #wasCompact = false;
   /** The state of the machines and links at the current step. */
   #moment!: MachinesMoment;
@@ -76,7 +82,7 @@ export class MachinesView {
     this.sliders = new ScaleSliders(actions.onScale);
     this.#drawing.append(this.#machineLayer, this.#messageLayer);
     this.#drawing.addEventListener("click", (event) => this.#handleLinkClick(event));
-    this.#stage.append(this.#machineOverlayList, this.#messageOverlayList, this.#cutLinkList);
+    this.#stage.append(this.#machineOverlayList, this.#messageOverlayList, this.#linkOverlayList, this.#cutLinkList);
     const caption = html(
       "p",
       { class: "dlm-key" },
@@ -118,10 +124,12 @@ export class MachinesView {
     this.#model = model;
     this.#visibleArrows = new Set(arrows);
     this.#wasCompact = this.#isCompact;
-    this.#layout = layOutMachines(model, Math.max(280, availableWidth), {
-      order: this.original.machines,
-      isLow: this.#wasCompact,
-    });
+    this.#layout = model.narration
+      ? layOutNarrated(model as NarratedModel, availableWidth * zoom < 610)
+      : layOutMachines(model, Math.max(280, availableWidth), {
+          order: this.original.machines,
+          isLow: this.#wasCompact,
+        });
     this.#position = { ...this.#position, index: -1 };
     const { width, height, boxes } = this.#layout;
     this.#drawing.setAttribute("viewBox", `0 0 ${width} ${height}`);
@@ -135,24 +143,55 @@ export class MachinesView {
     }
   }
 
-  show(playback: PlaybackPosition): void {
+  /** @param stop the stop of a narrated run at which the player waits */
+  show(playback: PlaybackPosition, stop?: Stop): void {
     const [model, layout, { index }] = [this.#model, this.#layout, playback];
     const isNewStep = index !== this.#position.index;
     this.#position = this.#positionOf(playback);
     if (isNewStep) this.#moment = machinesMoment(model, this.#position);
-    const { machines, links } = this.#moment;
-    const points = pointsAt(model, this.#position).filter(({ arrow }) => this.#visibleArrows.has(arrow));
-    this.#messageLayer.replaceChildren(...paintPoints(points, machines, layout).map((shape) => svgElement(shape)));
-    this.#showMessages(points);
+    if ("notes" in layout) this.#showStory(layout, isNewStep, stop);
+    else this.#showBoxes(isNewStep);
     if (!isNewStep) return;
-    const boxes = machines.map((machine, lane) => paintMachine(machine, layout.boxes[lane]!));
-    this.#machineLayer.replaceChildren(...[...paintLinks(links, layout), ...boxes].map((shape) => svgElement(shape)));
-    for (const [lane, machine] of machines.entries())
-      setAccessibleLabel(this.#machineOverlayList.children[lane]!, describeMachine(machine));
     this.#cutLinkList.replaceChildren(...describeCutLinks(this.#moment).map((text) => html("li", {}, text)));
     this.#cutLinkList.hidden = this.#cutLinkList.childElementCount === 0;
     const { at } = model.steps[index]!;
     this.sliders.show(model.machines.scalings, model.steps.find((step) => step.at > at)?.at ?? Math.floor(at) + 2);
+  }
+
+  #showBoxes(isNewStep: boolean): void {
+    const [layout, { machines, links }] = [this.#layout, this.#moment];
+    const points = pointsAt(this.#model, this.#position).filter(({ arrow }) => this.#visibleArrows.has(arrow));
+    this.#messageLayer.replaceChildren(...paintPoints(points, machines, layout).map((shape) => svgElement(shape)));
+    this.#showMessages(points.map((point) => ({ point, spot: spotOf(point, layout) })));
+    if (!isNewStep) return;
+    const boxes = machines.map((machine, lane) => paintMachine(machine, layout.boxes[lane]!));
+    this.#machineLayer.replaceChildren(...[...paintLinks(links, layout), ...boxes].map((shape) => svgElement(shape)));
+    this.#describeMachines(machines.map(describeMachine));
+  }
+
+  #showStory(layout: NarratedLayout, isNewStep: boolean, stop: Stop | undefined): void {
+    const { machines, links } = this.#moment;
+    const picture = paintNarrated(this.#model as NarratedModel, layout, this.#moment, this.#position, stop);
+    this.#machineLayer.replaceChildren(...picture.shapes.map((shape) => svgElement(shape)));
+    this.#messageLayer.replaceChildren();
+    this.#showMessages(picture.messages);
+    this.#describeMachines(picture.descriptions);
+    if (!isNewStep || !this.actions.onTargetClick) return;
+    if (this.#linkOverlayList.matches(":focus-within"))
+      this.element.closest<HTMLElement>(".dlp")?.focus({ preventScroll: true });
+    const items = links.map((link) => {
+      const [item, [from, to]] = [this.#createOverlay(targetOf(link)), link.ends];
+      this.#moveElement(item, pointBetweenBoxes(layout.boxes[from]!, layout.boxes[to]!, 0.4));
+      setAccessibleLabel(item, `Link between ${machines[from]!.name} and ${machines[to]!.name}`);
+      return item;
+    });
+    this.#linkOverlayList.replaceChildren(...items);
+    this.#linkOverlayList.hidden = items.length === 0;
+  }
+
+  #describeMachines(descriptions: readonly string[]): void {
+    for (const [lane, text] of descriptions.entries())
+      setAccessibleLabel(this.#machineOverlayList.children[lane]!, text);
   }
 
   /** The playback position after `elapsedSeconds` of playing. */
@@ -193,21 +232,24 @@ export class MachinesView {
   }
 
   /** Updates the overlays of the messages in flight. A `Point` is a message's dot. */
-  #showMessages(points: readonly Point[]): void {
+  #showMessages(points: readonly { readonly point: Point; readonly spot: Spot & { readonly width?: number } }[]): void {
     for (const [arrow, item] of this.#buttons) {
-      if (points.some((point) => point.arrow === arrow)) continue;
+      if (points.some(({ point }) => point.arrow === arrow)) continue;
       // Move the focus to the player when the focused message disappears.
       if (item.matches(":focus-within")) this.element.closest<HTMLElement>(".dlp")?.focus({ preventScroll: true });
       item.remove();
       this.#buttons.delete(arrow);
     }
-    for (const point of points) {
+    for (const { point, spot } of points) {
       const { arrow } = point;
       const item =
         this.#buttons.get(arrow) ??
         this.#messageOverlayList.appendChild(this.#createOverlay({ kind: "message", arrow }));
       this.#buttons.set(arrow, item);
-      this.#moveElement(item, spotOf(point, this.#layout));
+      this.#moveElement(item, spot);
+      // A message with words is clicked on them, and lies above the dots of routine traffic.
+      item.classList.toggle("has-words", spot.width !== undefined);
+      item.style.width = spot.width === undefined ? "" : formatPercent(spot.width / this.#layout.width);
       setAccessibleLabel(item, describeMessageDot(point, this.#moment.machines));
     }
     this.#messageOverlayList.hidden = points.length === 0;
@@ -262,10 +304,12 @@ export class MachinesView {
       return Math.hypot(x - start.x - fraction * dx, y - start.y - fraction * dy);
     });
     const link = this.#moment.links[distances.indexOf(Math.min(linkHitTolerance, ...distances))];
-    // `there` and `back` list the cuts that block each direction of the link.
-    if (link) this.#handleClick({ kind: "link", ends: link.ends, cut: link.there[0] ?? link.back[0] }, event);
+    if (link) this.#handleClick(targetOf(link), event);
   }
 }
+
+/** `there` and `back` list the cuts that block each direction of the link. */
+const targetOf = ({ ends, there, back }: Link): ClickTarget => ({ kind: "link", ends, cut: there[0] ?? back[0] });
 
 function setAccessibleLabel(item: Element, text: string): void {
   const label = item.querySelector("span")!;

@@ -33,6 +33,8 @@ const PlayerCodePanel = lazyComponent(async () => (await loadCodePanel()).Player
 /** Whether the player opens in the machines view, which draws nodes as boxes, instead of the diagram. */
 const opensWithMachines = (model: unknown): boolean => isObject(model) && model["picture"] === "machines";
 
+const isNarrated = (model: unknown): boolean => isObject(model) && isObject(model["narration"]);
+
 /** How high a run's diagram is, in pixels. */
 function diagramHeightOf(model: unknown): number {
   const { bottom } = isObject(model) && isObject(model["layout"]) ? model["layout"] : {};
@@ -173,6 +175,7 @@ function usePlayer(
       mounted?.destroy();
     };
   }, [isNear, value, player, whatIf]);
+  useStopEvents(host, typeof playerOrStatus === "string" ? null : playerOrStatus);
   return [playerOrStatus, () => restoreScroll.current?.()];
 }
 
@@ -309,6 +312,7 @@ function Placeholder({ value, children }: Properties): JSX.Element {
   return (
     <div
       class="player-room"
+      data-narrated={isNarrated(value) || undefined}
       data-machines={opensWithMachines(value) || undefined}
       style={{ "--tall": `${diagramHeightOf(value)}px` }}
     >
@@ -325,6 +329,18 @@ function WholeRunButton({ onClick }: { onClick: () => void }): JSX.Element {
       </button>
     </div>
   );
+}
+
+/** Lets a presenter's clicker move a narrated run by one stop. The event is cancelled if there is such a stop. */
+function useStopEvents(host: RefObject<HTMLDivElement | null>, player: PagePlayer | null): void {
+  useLayoutEffect(() => {
+    const element = host.current;
+    const move = (event: Event): void => {
+      if (player?.moveByStop((event as CustomEvent<1 | -1>).detail)) event.preventDefault();
+    };
+    element?.addEventListener("distlab-stop", move);
+    return () => element?.removeEventListener("distlab-stop", move);
+  }, [player]);
 }
 
 /** A player, with the result of the reader's changes above it. */
@@ -352,15 +368,21 @@ export function PlayerOutput({ value, run, lines, onEvent, actions, children }: 
     setClick(null);
     player?.focus();
   };
+  const header = changedRun && whatIf && player && (
+    <ChangedRunHeader {...{ changedRun, whatIf, player }} slot={isNarrated(value) ? "change" : undefined}>
+      {actions}
+    </ChangedRunHeader>
+  );
   return (
     <div class="player-output" ref={container}>
-      {changedRun && whatIf && player ? (
-        <ChangedRunHeader changedRun={changedRun} whatIf={whatIf} player={player}>
-          {actions}
-        </ChangedRunHeader>
-      ) : null}
+      {isNarrated(value) ? null : header}
       {whatIf ? <WhatIfStatus whatIf={whatIf} /> : null}
-      <div ref={host} class={player ? "player-host" : "player-host unseen"}>
+      <div
+        ref={host}
+        class={player ? "player-host" : "player-host unseen"}
+        data-narrated={isNarrated(value) || undefined}
+      >
+        {isNarrated(value) ? header : null}
         {offer && whatIf && player ? (
           <WhatIfPanel offer={offer} whatIf={whatIf} onClose={() => player.focus()} />
         ) : null}

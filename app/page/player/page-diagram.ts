@@ -6,8 +6,9 @@ import { element } from "../../../lib/draw/element";
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { Diagram, type Moment } from "../../../lib/draw/player/view/diagram";
 import { svgElement } from "../../../lib/draw/player/view/dom";
-import { headHeight } from "../../../lib/draw/space/layout";
-import { filled, stroked } from "../../../lib/draw/theme";
+import { paintArrow } from "../../../lib/draw/space/paint-arrows";
+import { headHeight, type Arrow } from "../../../lib/draw/space/layout";
+import { filled, nodeColour, stroked } from "../../../lib/draw/theme";
 import { nodeNameFontSize } from "./fit";
 import { arrowOfLabel, labelBoxOf } from "./hit-testing";
 
@@ -23,6 +24,7 @@ export class PageDiagram extends Diagram {
   private readonly stepElements: readonly (readonly [Element, number])[];
   /** The labels of messages in flight, drawn on top of the veil. */
   private readonly inFlightLabelLayer = svgElement(element("g", { class: "halo dlp-line" }));
+  private readonly emphasisLayer = svgElement(element("g", { class: "dlp-line dln-named" }));
   private readonly stepMarkLayer = svgElement(element("g", { class: "dlp-line dlp-ran" }));
 
   constructor(
@@ -39,7 +41,7 @@ export class PageDiagram extends Diagram {
       ...marks.map(({ event }, position) => [children[lineIndex + 1 + position]!, event] as const),
       ...labels.map(({ event }, position) => [this.labelElements[position]!, event] as const),
     ];
-    this.main.append(this.inFlightLabelLayer, this.stepMarkLayer);
+    this.main.append(this.emphasisLayer, this.inFlightLabelLayer, this.stepMarkLayer);
     const size = String(nodeNameFontSize(drawnModel.layout));
     for (const name of this.element.querySelectorAll(".dlp-head [font-weight]")) name.setAttribute("font-size", size);
     if (comparison) this.drawComparison(comparison);
@@ -68,13 +70,26 @@ export class PageDiagram extends Diagram {
 
   /** Draws a diamond around each of these steps, even if the veil hides the step. */
   markSteps(markedSteps: readonly { readonly step: number; readonly node: string; readonly event: number }[]): void {
-    const { steps, layout } = this.drawnModel;
+    const { steps, layout, machines } = this.drawnModel;
     const diamonds = markedSteps.flatMap(({ step, node, event }) => {
-      const lane = layout.lanes.find(({ name }) => name === node);
+      const lane = layout.lanes.find(({ name }, index) => (machines?.names[index] ?? name) === node);
       if (!lane) return [];
       return svgElement(element("path", { d: `M${lane.x} ${steps[step]!.y - 8}l8 8l-8 8l-8-8z`, "data-event": event }));
     });
     this.stepMarkLayer.replaceChildren(...diamonds);
+  }
+
+  /** Makes the nodes and messages of a narrated run's stop stand out, at the height `y`. */
+  emphasise(namedLanes: readonly number[], namedArrows: readonly Arrow[], y: number): void {
+    const { lanes, arrows } = this.drawnModel.layout;
+    const halos = namedLanes.map((lane) =>
+      element("circle", { ...filled("ink"), cx: lanes[lane]!.x, cy: y, r: 15, opacity: 0.14 }),
+    );
+    // The drawn arrows are copies, fitted to the width.
+    const bold = arrows
+      .filter(({ title }) => namedArrows.some((named) => named.title === title))
+      .map((arrow) => paintArrow(arrow, nodeColour(lanes[arrow.from]!.colour), true));
+    this.emphasisLayer.replaceChildren(...[...halos, ...bold].map((shape) => svgElement(shape)));
   }
 
   /** Shows the run up to a moment. With `follow`, scrolls to that moment. */

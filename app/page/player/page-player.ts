@@ -6,10 +6,11 @@
  * earlier or later steps than the loaded part. The inherited `untouched` shows the whole run, until the reader first
  * plays or steps.
  */
+import type { Stop } from "../../../lib/draw/narration/model";
 import { find, searchableStepsOf } from "../../../lib/draw/player/find";
 import type { PlayerModel, Step } from "../../../lib/draw/player/model";
 import { stepAtHeight, timeOf } from "../../../lib/draw/player/playback";
-import { notesOf, Player } from "../../../lib/draw/player/view/mount";
+import { notesOf, Player, prefersReducedMotion } from "../../../lib/draw/player/view/mount";
 import { Panel } from "../../../lib/draw/player/view/panel";
 import type { OtherPart } from "../../../lib/what-if/messages";
 import type { SeekTarget, SavedPlayerState, ScaleChange, RunSide } from "../state/running/what-if";
@@ -23,6 +24,7 @@ import { oppositeSide, stepIndexOfEvent, type LongRunSource, type PlayerHooks, t
 import { PlayerShell } from "./shell";
 import { locateMarkedEvents, sliderFractionOf, sliderValue, type MarkedEvent } from "./slider-positions";
 import { StepFigure } from "./step-figure";
+import { Story } from "./story";
 import { hitTest, type TargetHit } from "./hit-testing";
 
 export { loadMachinesView } from "./view-switch";
@@ -48,6 +50,9 @@ export class PagePlayer extends Player {
     showPlaying: (isPlaying) => this.controls.showPlaying(isPlaying),
     play: () => this.play(),
   });
+  /** The sentences and controls of a narrated run. */
+  private readonly story: Story | undefined;
+  private isDestroyed = false;
   private readonly viewSwitch: ViewSwitch;
   private readonly resizeObserver = new ResizeObserver(() => requestAnimationFrame(() => this.redrawIfResized()));
 
@@ -92,7 +97,8 @@ export class PagePlayer extends Player {
       onSliderResize: () => this.showLandmarks(),
       onToggleCode: hooks.onToggleCode,
     });
-    if (savedState?.isQuiet !== false) this.shell.collapseControls();
+    this.story = original.narration && this.createStory(savedState?.story);
+    if (!this.story && savedState?.isQuiet !== false) this.shell.collapseControls();
     hooks.whatIfButton?.addEventListener("click", () => this.pause());
     this.untouched = savedState?.untouched ?? this.untouched;
     this.draw();
@@ -101,10 +107,70 @@ export class PagePlayer extends Player {
     this.resizeObserver.observe(this.root);
   }
 
+  private createStory(saved: SavedPlayerState["story"]): Story {
+    const story: Story = new Story(this.original, {
+      move: (direction) => {
+        if (this.moveByStop(direction)) this.hooks.onPlay?.();
+      },
+      toggleDetails: () => {
+        if (story.journey) this.goToStop(story.journey.to);
+        this.pause();
+        story.showsDetails = !story.showsDetails;
+        if (!story.showsDetails && this.root.hasAttribute("data-code")) this.hooks.onToggleCode?.();
+        void this.viewSwitch.switchTo(!story.showsDetails && this.original.picture === "machines");
+      },
+      isChangeable: this.hooks.onTargetClick !== undefined,
+    });
+    story.stop = saved && story.stops[saved.stop];
+    story.showsDetails = saved?.showsDetails === true;
+    this.root.prepend(story.head);
+    this.body.after(story.foot);
+    return story;
+  }
+
+  /** Plays to a narrated run's next stop, or goes back to the previous one. Returns false if there is none. */
+  moveByStop(direction: 1 | -1): boolean {
+    const stop = this.story?.neighbour(direction);
+    if (!stop) return false;
+    // A second press skips the rest of the way.
+    const isAtOnce = direction < 0 || this.story!.journey !== undefined || prefersReducedMotion();
+    this.pause();
+    if (isAtOnce || !this.story!.setOut(stop)) this.goToStop(stop);
+    else this.play();
+    return true;
+  }
+
+  private goToStop(stop: Stop | undefined): void {
+    if (!stop) return;
+    this.pause();
+    this.story!.stop = stop;
+    this.goTo(stop.step);
+  }
+
+  /** Advances on the way to a stop. Returns whether the player has arrived. */
+  private travel(story: Story, seconds: number): boolean {
+    const [{ steps }, { to }, at] = [this.model, story.journey!, story.travel(seconds)];
+    if (at === undefined) {
+      [story.journey, story.stop, this.index, this.y] = [undefined, to, to.step, steps[to.step]!.y];
+      return true;
+    }
+    this.index = steps.findLastIndex((step) => step.at <= at);
+    const [step, next = step] = [steps[this.index]!, steps[this.index + 1]];
+    this.y = step.y + ((next.y - step.y) * (at - step.at)) / (next.at - step.at || 1);
+    return false;
+  }
+
+  /** Stops the player. Its picture stays until a successor replaces it, so that the page does not jump. */
   override destroy(): void {
+    this.isDestroyed = true;
     this.resizeObserver.disconnect();
     this.partLoader.cancel();
-    super.destroy();
+    this.pause();
+  }
+
+  /** Whether a narrated run is shown without its details, so that keys move from stop to stop. */
+  private get isTelling(): boolean {
+    return this.story?.showsDetails === false && this.unfoldedModel.narration !== undefined;
   }
 
   /** The model of the current run, or of its loaded part, with no steps folded. */
@@ -149,6 +215,7 @@ export class PagePlayer extends Player {
     this.untouched = this.unfoldedModel.whole === true;
     this.draw();
     this.moveToStep(stepIndexOfEvent(this.model, step.event), false);
+    if (this.story && !this.story.stop && !runs.comparison && !this.story.showsDetails) this.moveByStop(-1);
     this.diagram.scrollToY(this.y);
     void this.controls.search(false);
   }
@@ -227,12 +294,12 @@ export class PagePlayer extends Player {
   }
 
   get isConnected(): boolean {
-    return this.root.isConnected;
+    return this.root.isConnected && !this.isDestroyed;
   }
 
   /** The bottom edge of the drawing and its slots, in viewport coordinates. */
   get bottom(): number {
-    return this.shell.bottom;
+    return this.story?.foot.getBoundingClientRect().bottom ?? this.shell.bottom;
   }
 
   focus(): void {
@@ -260,6 +327,7 @@ export class PagePlayer extends Player {
     const { hasFocusInDrawing: hadFocus } = this.shell;
     const { machines } = this.viewSwitch;
     this.root.toggleAttribute("data-machines", machines !== undefined);
+    this.root.toggleAttribute("data-story", this.isTelling);
     this.root.toggleAttribute("data-figure", this.unfoldedModel.figures !== undefined);
     this.diagram = this.panes.draw(this.runs, this.side, this.controls.hidden, machines);
     this.model = this.diagram.drawnModel;
@@ -320,9 +388,10 @@ export class PagePlayer extends Player {
 
   /** Resumes playback after a change, unless the run is over or the reader prefers reduced motion. */
   resumePlayback(): void {
+    if (this.isTelling) return void (this.story!.stop ?? this.moveByStop(1));
     const isOver = this.index >= this.model.steps.length - 1 && !this.model.beyond?.later;
     // `frame`, the id of the pending animation frame, is set only during playback.
-    if (!isOver && this.frame === undefined && !matchMedia("(prefers-reduced-motion: reduce)").matches) this.play();
+    if (!isOver && this.frame === undefined && !prefersReducedMotion()) this.play();
   }
 
   /**
@@ -361,7 +430,7 @@ export class PagePlayer extends Player {
 
   /** Whether the player opens in mid-run for the reader to predict the rest, so that later landmarks stay hidden. */
   private get hidesOutcome(): boolean {
-    return !this.runs.comparison && this.original.whole !== true && this.original.first > 0;
+    return !this.story && !this.runs.comparison && this.original.whole !== true && this.original.first > 0;
   }
 
   /** Marks the run's key moments on the slider. */
@@ -379,9 +448,18 @@ export class PagePlayer extends Player {
     const isNewStep = this.shownIndex !== this.index;
     // When two runs are compared, show both in full: `untouched` stops later events from being dimmed.
     this.untouched ||= this.runs.comparison !== undefined && this.model.time === "ms";
+    if (this.story) this.untouched = !this.isTelling;
     super.show(follow);
     const { y, model, index } = this;
-    this.viewSwitch.machines?.show({ index, y });
+    this.story?.show(this.unfoldedModel, index, y);
+    const stop = this.story?.stop;
+    if (this.story)
+      this.diagram.emphasise(
+        stop?.lanes ?? [],
+        stop?.arrows.map((arrow) => this.unfoldedModel.layout.arrows[arrow]!) ?? [],
+        y,
+      );
+    this.viewSwitch.machines?.show({ index, y }, stop);
     this.panes.syncOtherDiagram(y, this.untouched || index === model.steps.length - 1);
     if (!isNewStep) return;
     const { event, at } = model.steps[index]!;
@@ -409,7 +487,8 @@ export class PagePlayer extends Player {
       y,
       untouched,
       speed,
-      plays: this.frame !== undefined,
+      plays: this.frame !== undefined && !this.story?.journey,
+      story: this.story && { stop: this.story.stops.indexOf(this.story.stop!), showsDetails: this.story.showsDetails },
       focused: this.shell.focusedIndex,
       opened: this.panes.expandedTimes,
       isMenuOpen: !this.controls.menu.hidden,
@@ -475,6 +554,7 @@ export class PagePlayer extends Player {
   }
 
   protected override pause(): void {
+    if (this.story) this.story.journey = undefined;
     this.partLoader.pause();
     this.controls.showPlaying(false);
     super.pause();
@@ -490,8 +570,9 @@ export class PagePlayer extends Player {
   /** Advances playback. The machines view has its own pace, whereas the diagram advances by height. */
   protected override tickMoving(seconds: number, atMs: number): boolean {
     const { machines } = this.viewSwitch;
-    if (!machines) return super.tickMoving(seconds, atMs);
     this.lastFrameMs = atMs;
+    if (this.story?.journey) return this.travel(this.story, seconds * this.speed);
+    if (!machines) return super.tickMoving(seconds, atMs);
     ({ index: this.index, y: this.y } = machines.advance({ index: this.index, y: this.y }, seconds * this.speed));
     return this.index >= this.model.steps.length - 1;
   }
@@ -508,6 +589,7 @@ export class PagePlayer extends Player {
     const isInFormField = target instanceof Element && target.matches("select, input:not([type=range])");
     if (isInFormField || event.altKey || event.ctrlKey || event.metaKey) return;
     const isOnButton = target instanceof Element && target.matches("button, summary");
+    if (this.isTelling && key !== "Enter") return key === " " && isOnButton ? undefined : this.onStoryKey(event);
     const shortcuts: { readonly [key: string]: (() => void) | undefined } = {
       Home: () => this.goToEvent(0),
       End: () => this.navigateTo("end"),
@@ -524,6 +606,19 @@ export class PagePlayer extends Player {
       action();
     } else if (key !== " " || !isOnButton) super.onKey(event);
     if (event.defaultPrevented) this.hooks.onKeyHandled?.();
+  }
+
+  /** Beyond the first and the last stop, a key is left to the page, so that a presentation goes on. */
+  private onStoryKey(event: KeyboardEvent): void {
+    const { key } = event;
+    const isForward = ["ArrowRight", "PageDown", " "].includes(key);
+    if (key === "Home" || key === "End") this.goToStop(this.story!.stops.at(key === "Home" ? 0 : -1));
+    else if (!isForward && key !== "ArrowLeft" && key !== "PageUp") return;
+    else if (key.startsWith("Page") && document.querySelector("[data-presenting]")) return;
+    else if (!this.moveByStop(isForward ? 1 : -1)) return;
+    event.preventDefault();
+    event.stopPropagation();
+    this.hooks.onKeyHandled?.();
   }
 
   /** Handles Enter: expands the current band, or opens the what-if choices. */

@@ -71,9 +71,12 @@ export class Panes {
       isFitted ? this.element.clientHeight : Infinity,
       this.zoom,
     );
+    // A story is not folded, since its stops may lie anywhere.
     const foldedRun: FoldedRun =
       machines || isFitted
         ? { model: unfolded, bands: [] }
+      : unfolded.narration
+        ? { model: unfolded, bands: [], ...(other && !this.element.closest("[data-story]") ? { other } : {}) }
         : foldRepetitions(unfolded, { expandedTimes: this.expandedTimes, pinnedTime: this.pinnedTime, other });
     const width = this.element.clientWidth;
     const isSideBySide =

@@ -25,12 +25,11 @@ export class ViewSwitch {
     private readonly actions: MachinesActions & { redraw(): void },
   ) {
     this.element.hidden = original.machines === undefined;
-    this.element.addEventListener("click", () => void this.#toggle());
+    this.element.addEventListener("click", () => void this.switchTo(this.machines === undefined));
     this.#setView(showsMachines);
   }
 
-  async #toggle(): Promise<void> {
-    const showsMachines = this.machines === undefined;
+  async switchTo(showsMachines: boolean): Promise<void> {
     await loadMachinesView();
     this.#setView(showsMachines);
     this.actions.redraw();

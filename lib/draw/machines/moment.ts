@@ -72,7 +72,7 @@ export function machinesAt(model: MachinesModel, index: number): readonly Machin
     if (step <= index) stacksByNode[lane]!.set(name, { name, length, items, isNew: step === index && index > 0 });
   }
   return statesAt(model, index).map(({ lane, role, condition, isCurrent, fields }) => {
-    const name = names[lane]!;
+    const name = model.narration?.names[lane] ?? names[lane]!;
     const nodeStacks = [...stacksByNode[lane]!.values()].filter(({ length }) => length >= 0);
     // If a protocol defines no `view`, a node's role is an ordinary field of its state.
     const roleName = role || (fields.find((field) => field.name === "role")?.value ?? "");
@@ -99,7 +99,7 @@ export function usualLatency({ machines, time }: MachinesModel): number {
 /**
  * How far along its link a message gets, by its fate: up to a cut, to a crashed machine, about halfway, or all the way.
  */
-const finalProgressByFate = { cut: 0.38, down: 0.94, loss: 0.55, drop: 0.55, delivered: 1 } as const;
+export const finalProgressByFate = { cut: 0.38, down: 0.94, loss: 0.55, drop: 0.55, delivered: 1 } as const;
 
 /** The playback position: at a step, or at a time between it and the next. */
 export interface Position {
@@ -153,7 +153,9 @@ export function linksAt({ machines: { links, outages } }: MachinesModel, index: 
 
 export function machinesMoment(model: MachinesModel, position: Position): MachinesMoment {
   const { index } = position;
-  return { machines: machinesAt(model, index), points: pointsAt(model, position), links: linksAt(model, index) };
+  // A story leaves out the cut links that no message would use.
+  const links = linksAt(model, index).slice(0, model.narration ? model.machines.links.length : undefined);
+  return { machines: machinesAt(model, index), points: pointsAt(model, position), links };
 }
 
 /** Describes a machine: `queue: waiting has 2 items (2, 3); busy true`. */

@@ -16,10 +16,10 @@ import type { Box, MachinesLayout, Spot } from "./places";
 import { pointBetweenBoxes, boxPartHeights } from "./places";
 import { maxLabelledItems } from "./scene";
 
-const linePath = (from: Spot, to: Spot): string =>
+export const linePath = (from: Spot, to: Spot): string =>
   `M${formatCoordinate(from.x)} ${formatCoordinate(from.y)}L${formatCoordinate(to.x)} ${formatCoordinate(to.y)}`;
 
-function paintCross({ x, y }: Spot, size: number): Shape {
+export function paintCross({ x, y }: Spot, size: number): Shape {
   const d = `M${formatCoordinate(x - size)} ${formatCoordinate(y - size)}l${2 * size} ${2 * size}m0 ${-2 * size}l${-2 * size} ${2 * size}`;
   return element("path", { ...stroked("bad"), d, "stroke-width": 2.5, "stroke-linecap": "round" });
 }
@@ -189,9 +189,9 @@ export function spotOf({ arrow, share }: Point, { boxes }: MachinesLayout): Spot
   return pointBetweenBoxes(boxes[arrow.from]!, boxes[arrow.to]!, share, dotOffset);
 }
 
-type Rectangle = Spot & { readonly width: number; readonly height: number };
+export type Rectangle = Spot & { readonly width: number; readonly height: number };
 
-const overlap = (a: Rectangle, b: Rectangle): boolean =>
+export const overlap = (a: Rectangle, b: Rectangle): boolean =>
   Math.abs(a.x - b.x) < (a.width + b.width) / 2 && Math.abs(a.y - b.y) < (a.height + b.height) / 2;
 
 /**

@@ -64,13 +64,15 @@ function imageOf(svg: string, altText: string): string {
 }
 
 /**
+ * @param svg the diagram that stands in for the player; empty if `machines` is picture enough
  * @param script the player's browser code, from `viewScript`
  * @param machines a static picture of the machines view, shown above the player; only the course's page animates it
  */
 export function playerHtml(model: PlayerModel, svg: string, script: string, machines?: MachinesSnapshot): NamedHtml {
   const json = toScriptJson(model);
   const name = fingerprint(json);
-  const placeholder = `<div data-distlab-player="${name}">${imageOf(svg, `${model.title}. ${model.layout.description}`)}</div>`;
+  const diagram = svg === "" ? "" : imageOf(svg, `${model.title}. ${model.layout.description}`);
+  const placeholder = `<div data-distlab-player="${name}">${diagram}</div>`;
   // The outermost element must carry the name, because the page looks for it at the start of the HTML.
   const staticHtml = machines
     ? `<div data-distlab-machines="${name}">${imageOf(machines.svg, machines.words)}${placeholder}</div>`

@@ -3,6 +3,7 @@
  * view needs; `version` grows when an older view could not show it.
  */
 import type { Scene } from "../machines/scene";
+import type { NarrationModel } from "../narration/model";
 import type { Layout } from "../space/layout";
 
 /** The MIME type of a model. */
@@ -95,6 +96,8 @@ export interface PlayerModel {
   readonly machines?: Scene;
   /** The author's figures, and the index of each step's figure among them. */
   readonly figures?: { readonly svgs: readonly string[]; readonly ofStep: readonly number[] };
+  /** The stops and sentences of a narrated run. */
+  readonly narration?: NarrationModel;
   /** The nodes' states before the first step. */
   readonly states: readonly NodeState[];
   readonly steps: readonly Step[];

@@ -1,5 +1,6 @@
 /** The option types of the interactive player, shared by `player` and the cache of recently shown runs. */
 import type { Traced } from "../../trace/replay";
+import type { NarratedStop, Narrator } from "../narration/narrator";
 import type { RunMeaning } from "./meaning";
 import type { FutureVerdict } from "./model";
 import type { SpaceTimeOptions } from "../space/options";
@@ -17,6 +18,10 @@ export interface PlayerOptions<Run = Traced> extends SpaceTimeOptions, RunMeanin
    * course's page, the reader can switch between the two.
    */
   readonly picture?: "diagram" | "machines";
+  /** Tells the run one sentence at a time. The player then opens on the machines, unless `picture` says otherwise. */
+  readonly narrator?: Narrator<Run>;
+  /** Fixed sentences instead of a `narrator`, for a recorded run. A run that the reader has changed has none. */
+  readonly stops?: readonly NarratedStop[];
   /**
    * Judges the run whenever a reader changes it in the course's page. `changes` lists the reader's edits, as plain
    * data.

@@ -3,13 +3,16 @@ import type { Traced } from "../../trace/replay";
 import { planOf } from "../space-time";
 import type { Plan } from "../space/plan";
 import { layoutOf } from "../space/plan";
-import { modelOf } from "./build";
+import { isNarrated, narratedModelOf } from "../narration/build";
 import { withFigures } from "./meaning";
 import type { PlayerModel } from "./model";
 import type { PlayerOptions } from "./options";
 
 /** The default `maxEvents`. It is lower than a diagram's, because a notebook stores a player's run in several forms. */
 export const defaultMaxEvents = 200;
+
+/** A story must go on until a change has had its effect, and its routine traffic passes quickly. */
+const maxNarratedEvents = 1500;
 
 /** Narrower than a standalone diagram, to leave room for the state panel. */
 const diagramWidth = 600;
@@ -18,19 +21,21 @@ const diagramWidth = 600;
 export function playerPlan(run: Traced, options: PlayerOptions): Plan {
   const nodeCount = options.nodes?.length ?? run.trace?.nodes.length ?? 0;
   const width = options.width ?? Math.min(2000, Math.max(diagramWidth, nodeCount * 46));
-  const { begin: _, verdict: __, picture: ___, maxEvents = defaultMaxEvents, ...diagramOptions } = options;
+  const { begin: _, verdict: __, picture: ___, narrator: _narrator, stops: _stops, ...diagramOptions } = options;
+  const { maxEvents = isNarrated(options) ? maxNarratedEvents : defaultMaxEvents } = options;
   return planOf(run, { ...diagramOptions, width, maxEvents });
 }
 
 /** The player's model without HTML, for a page that renders the player itself. */
 export function playerModel(run: Traced, options: PlayerOptions = {}): PlayerModel {
-  const { begin } = options;
+  const { begin, picture = isNarrated(options) ? "machines" : "diagram" } = options;
   const plan = playerPlan(run, options);
   const first = options.highlight ?? firstEvent(run, begin);
   const model = {
-    ...withFigures(modelOf(run, plan, first), run, options),
-    ...(options.picture === "machines" ? { picture: options.picture } : {}),
+    ...withFigures(narratedModelOf(run, plan, first, options), run, options),
+    ...(picture === "machines" ? { picture } : {}),
   };
+  if (model.narration && first === 0) return { ...model, first: model.narration.stops[0]!.step };
   if (options.highlight !== undefined || begin === "start" || begin === "end") return model;
   if (begin === undefined) return { ...model, whole: true };
   // A player that opens at a time lets the reader predict the outcome, so hide the notes about failures.

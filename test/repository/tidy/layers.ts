@@ -28,6 +28,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   verify: [...bottom, "sequential", "trace", "aliases"],
   seeds: [...bottom, "sequential", "trace", "sim", "verify"],
   draw: [...bottom, "bundler", "trace"],
+  narrators: [...bottom, "structures", "protocols", "trace", "draw"],
   "what-if": [...bottom, "sequential", "trace", "sim", "verify", "seeds", "draw", "lines", "experiments"],
   labs: [...bottom, "sequential", "trace", "sim", "adversary", "verify", "seeds"],
   problems: [...bottom, "structures", "protocols", "sequential", "trace", "sim", "verify", "seeds", "draw"],

@@ -50,6 +50,8 @@ export interface SavedPlayerState {
   /** Whether most of the player's controls are still hidden. */
   readonly isQuiet: boolean;
   readonly isMenuOpen: boolean;
+  /** In a narrated run: the index of the stop or -1, and whether the details are shown. */
+  readonly story?: { readonly stop: number; readonly showsDetails: boolean } | undefined;
 }
 
 /** Sends a request to the kernel. If the kernel does not know the run, runs the cell first, unless `skipsRun`. */

@@ -27,7 +27,11 @@ export function mountPlayer(container: HTMLElement, model: unknown): MountedPlay
     container.replaceChildren(html("p", {}, parsed));
     return { goTo: () => undefined, destroy: () => container.replaceChildren() };
   }
-  return new Player(container, parsed).begin();
+  const steps = parsed.steps.map((step, index) => {
+    const sentences = parsed.narration?.stops.filter((stop) => stop.step === index).map(({ text }) => text);
+    return { ...step, text: sentences?.join(" ") || step.text };
+  });
+  return new Player(container, { ...parsed, steps }).begin();
 }
 
 /** How long each step is shown under `prefers-reduced-motion`. */
@@ -215,6 +219,6 @@ export function notesOf({ layout: { notes } }: PlayerModel): readonly HTMLElemen
   return paragraphs;
 }
 
-function prefersReducedMotion(): boolean {
+export function prefersReducedMotion(): boolean {
   return matchMedia("(prefers-reduced-motion: reduce)").matches;
 }

@@ -1,0 +1,163 @@
+/**
+ * The parts that a narrated player adds around its drawing: the rules and the sentence above it, and Back, Next and the
+ * thing to try below it. It knows at which stop the player waits, and paces the way to the next one.
+ */
+import { splitAtNames, type Stop } from "../../../lib/draw/narration/model";
+import type { PlayerModel } from "../../../lib/draw/player/model";
+import { html } from "../../../lib/draw/player/view/dom";
+import { nodeColour } from "../../../lib/draw/theme";
+import { storyStyle } from "./story-style";
+
+interface StoryActions {
+  move(direction: 1 | -1): void;
+  toggleDetails(): void;
+  /** Whether the reader can change the run. */
+  readonly isChangeable: boolean;
+}
+
+/** How long the way to the next stop takes: while its messages travel, and otherwise. */
+const playbackSeconds = { told: 0.9, routine: 1.2 } as const;
+
+/** The way to a stop, as stretches of the run's time that each take some seconds. */
+interface Journey {
+  readonly to: Stop;
+  readonly legs: readonly { readonly from: number; readonly until: number; readonly seconds: number }[];
+  elapsed: number;
+}
+
+function setText(element: HTMLElement, text: string): void {
+  if (element.textContent !== text) element.textContent = text;
+}
+
+export class Story {
+  readonly head: HTMLElement;
+  readonly foot: HTMLElement;
+  readonly #nextButton = html("button", { type: "button", class: "dln-next", title: "Next sentence (→)" }, "Next");
+  /** The stop at which the player waits; undefined between two stops. */
+  stop: Stop | undefined;
+  journey: Journey | undefined;
+  /** Whether the diagram, the single steps and the raw states are shown. */
+  showsDetails = false;
+  readonly #backButton = html("button", { type: "button", title: "Previous sentence (←)" }, "Back");
+  readonly #detailsButton = html("button", { type: "button", class: "dln-details" });
+  readonly #sentence = html("p", { class: "dln-sentence", "aria-live": "polite", "aria-atomic": "true" });
+  readonly #place = html("span", { class: "dln-place" });
+  readonly #challenge = html("p", { class: "dln-try", "aria-live": "polite" });
+  /** All sentences. They are printed, and on the screen they reserve the room of the longest. */
+  readonly #all = html("ol", { class: "dln-all" });
+  #model: PlayerModel;
+  #index = 0;
+
+  constructor(
+    private readonly original: PlayerModel,
+    private readonly actions: StoryActions,
+  ) {
+    this.#model = original;
+    const rules = original.narration!.rules.map((rule) => html("p", {}, rule));
+    this.head = html(
+      "div",
+      {},
+      html("style", {}, storyStyle),
+      html("div", { class: "dln-rules" }, ...rules),
+      html("div", { class: "dln-words" }, this.#sentence, this.#all),
+    );
+    const hint = html(
+      "p",
+      { class: "dln-hint" },
+      "Click a machine to crash it, a line to cut it, or a message to lose it.",
+    );
+    this.foot = html(
+      "div",
+      { class: "dln-foot" },
+      html("div", { class: "dln-buttons" }, this.#backButton, this.#nextButton, this.#place, this.#detailsButton),
+      ...(actions.isChangeable ? [this.#challenge, html("slot", { name: "change" }, hint)] : []),
+    );
+    this.#backButton.addEventListener("click", () => actions.move(-1));
+    this.#nextButton.addEventListener("click", () => actions.move(1));
+    this.#detailsButton.addEventListener("click", () => actions.toggleDetails());
+  }
+
+  get stops(): readonly Stop[] {
+    return this.#model.narration?.stops ?? [];
+  }
+
+  /** The stop before or after the player's position. */
+  neighbour(direction: 1 | -1): Stop | undefined {
+    const { stops, stop } = this;
+    if (stop) return stops[stops.indexOf(stop) + direction];
+    if (direction < 0) return stops.findLast((other) => other.step <= this.#index && other !== this.journey?.to);
+    return this.journey?.to ?? stops.find(({ step }) => step > this.#index);
+  }
+
+  /** Plans the way to a stop. Returns false if no time passes until then. */
+  setOut(to: Stop): boolean {
+    const { steps, layout } = this.#model;
+    const [from, until] = [steps[this.#index]!.at, steps[to.step]!.at];
+    if (until <= from) return false;
+    const sendTimes = to.arrows.map((arrow) => steps[layout.arrows[arrow]!.sent]?.at ?? from);
+    const firstSend = Math.max(from, Math.min(until, ...sendTimes));
+    const legs = [
+      { from, until: firstSend, seconds: playbackSeconds.routine * Math.sqrt((firstSend - from) / (until - from)) },
+      { from: firstSend, until, seconds: firstSend < until ? playbackSeconds.told : 0 },
+    ];
+    this.journey = { to, legs, elapsed: 0 };
+    return true;
+  }
+
+  /** The run's time after some more seconds on the way; undefined on arrival. */
+  travel(seconds: number): number | undefined {
+    let remaining = (this.journey!.elapsed += seconds);
+    for (const leg of this.journey!.legs) {
+      if (remaining < leg.seconds) return leg.from + ((leg.until - leg.from) * remaining) / leg.seconds;
+      remaining -= leg.seconds;
+    }
+    return undefined;
+  }
+
+  /** Follows the player to a step, or to a height `y` of the diagram after it. */
+  show(model: PlayerModel, index: number, y: number): void {
+    const isOtherRun = model !== this.#model || this.#all.childElementCount === 0;
+    [this.#model, this.#index] = [model, index];
+    const { stops } = this;
+    if (isOtherRun) this.#all.replaceChildren(...stops.map((stop) => html("li", {}, ...this.#wordsOf(stop))));
+    const step = model.steps[index]!;
+    const here = this.journey || Math.abs(y - step.y) > 1e-6 ? [] : stops.filter((stop) => stop.step === index);
+    const stop = (this.stop = here.find((other) => other === this.stop) ?? here[0]);
+    this.#sentence.classList.toggle("is-between", stop === undefined);
+    if (!this.journey && this.#sentence.textContent !== (stop ?? step).text) {
+      // Among the details, the toolbar announces the single steps.
+      this.#sentence.setAttribute("aria-live", stop ? "polite" : "off");
+      this.#sentence.replaceChildren(...(stop ? this.#wordsOf(stop) : [step.text]));
+    }
+    const at = Math.round((stop ?? step).at);
+    const time = model.time === "ms" ? `at ${at} ms` : `step ${at}`;
+    setText(this.#place, stop ? `${stops.indexOf(stop) + 1} of ${stops.length} · ${time}` : time);
+    // A disabled button would lose the focus, and with it the keys.
+    this.#backButton.setAttribute("aria-disabled", String(!this.neighbour(-1)));
+    this.#nextButton.setAttribute("aria-disabled", String(!this.neighbour(1)));
+    setText(this.#detailsButton, this.showsDetails ? "Hide details" : "Show details");
+    this.#detailsButton.title = "The diagram, single steps and raw states";
+    if (this.actions.isChangeable) this.#showChallenge(stop !== undefined && stop === stops.at(-1));
+  }
+
+  #wordsOf({ text, lanes }: Stop): readonly (Node | string)[] {
+    const { narration, layout } = this.#model;
+    return splitAtNames(text, narration!.names).map(({ text: part, lane }) =>
+      lanes.includes(lane)
+        ? html("b", { style: `color:var(--dl-${nodeColour(layout.lanes[lane]!.colour)})` }, part)
+        : part,
+    );
+  }
+
+  /** The thing to try appears at the end of the story, or with the first change, and then stays. */
+  #showChallenge(isAtEnd: boolean): void {
+    const challenge = this.#model.narration?.challenge;
+    if (!challenge || !(isAtEnd || this.#model !== this.original || this.#challenge.textContent !== "")) return;
+    const { text, isMet } = challenge;
+    this.#challenge.classList.toggle("is-met", isMet);
+    setText(
+      this.#challenge,
+      !isMet ? `Try it: ${text}` : isAtEnd ? `✓ You did it: ${text}` : "✓ That does it. Press Next to see why.",
+    );
+  }
+}

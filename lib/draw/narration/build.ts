@@ -1,0 +1,121 @@
+/** Builds the model of a narrated player: the usual one, with stops and the lines beside each machine. */
+import { ownField } from "../../model/data";
+import { OptionError } from "../../options/errors";
+import type { Traced } from "../../trace/replay";
+import { modelOf } from "../player/build";
+import type { PlayerModel } from "../player/model";
+import type { PlayerOptions } from "../player/options";
+import { statesAt } from "../player/playback";
+import type { Plan } from "../space/plan";
+import { drawnCopies } from "../space/plan";
+import { splitCamelCase } from "../words";
+import type { NarrationModel, Stop } from "./model";
+import { splitAtNames } from "./model";
+import { checkNarrator, narrate } from "./narrate";
+import type { Narration } from "./narrate";
+import type { MachineFact, NarratedStop, Narrator } from "./narrator";
+import { attempt, lastEventOfStep } from "./steps";
+
+export const isNarrated = ({ narrator, stops }: PlayerOptions): boolean =>
+  narrator !== undefined || stops !== undefined;
+
+export function checkNarration({ trace: { events } }: Traced, { narrator, stops }: PlayerOptions): void {
+  if (narrator !== undefined) checkNarrator(narrator);
+  const isStop = (stop: NarratedStop): boolean => typeof stop?.text === "string" && events[stop.event] !== undefined;
+  if (stops !== undefined && !(Array.isArray(stops) && stops.length > 0 && stops.every(isStop)))
+    throw new OptionError("stops", stops, `a list of at least one { event: 0 to ${events.length - 1}, text }`);
+}
+
+const stepOf = ({ steps }: PlayerModel, event: number): number =>
+  Math.max(
+    0,
+    steps.findLastIndex((step) => step.event <= event),
+  );
+
+/** A machine's role and first fields, for a narrator that has no words for them. */
+function plainFacts(model: PlayerModel, step: number, lane: number): readonly string[] {
+  const { role, fields } = statesAt(model, step)[lane]!;
+  return [role, ...fields.map(({ name, value }) => `${splitCamelCase(name)}: ${value}`)].filter(Boolean).slice(0, 3);
+}
+
+function toFact(line: MachineFact | string): MachineFact {
+  if (typeof line === "string") return { text: line };
+  const { timer, log } = line;
+  const round = (at: number): number => Math.round(at * 1000) / 1000;
+  return {
+    ...line,
+    text: String(line.text ?? ""),
+    ...(timer && { timer: { setAt: round(timer.setAt), dueAt: round(timer.dueAt) } }),
+    ...(log && { log: { ...log, entries: log.entries.map(String) } }),
+  };
+}
+
+function factsOf(model: PlayerModel, narrator?: Narrator, told?: Narration): Pick<NarrationModel, "facts" | "changes"> {
+  const moments = told
+    ? new Map(told.steps.map(({ after }) => [stepOf(model, after.event), after])).set(model.steps.length, told.end)
+    : new Map(model.steps.map((_, step) => [step, undefined]));
+  const indexByJson = new Map<string, number>();
+  const changes: NarrationModel["changes"][number][] = [];
+  for (const [step, moment] of moments) {
+    for (const [lane, node] of model.machines!.names.entries()) {
+      const own =
+        moment &&
+        attempt(() => narrator!.machine?.(node, moment).flatMap((line) => (line ? toFact(line) : [])), told!.errors);
+      const facts = (own ?? plainFacts(model, step, lane).map(toFact)).map((fact) => {
+        const json = JSON.stringify(fact);
+        if (!indexByJson.has(json)) indexByJson.set(json, indexByJson.size);
+        return indexByJson.get(json)!;
+      });
+      if (changes.findLast((change) => change[1] === lane)?.[2].join() !== facts.join())
+        changes.push([step, lane, facts]);
+    }
+  }
+  return { facts: [...indexByJson.keys()].map((json) => JSON.parse(json) as MachineFact), changes };
+}
+
+/**
+ * Like `modelOf`, with the narration that the options ask for.
+ * @param first the event that is shown at first
+ */
+export function narratedModelOf(run: Traced, plan: Plan, first: number, options: PlayerOptions): PlayerModel {
+  if (!isNarrated(options) || run.trace.events.length === 0) return modelOf(run, plan, first);
+  checkNarration(run, options);
+  const { narrator } = options;
+  const told = narrator && narrate(run, narrator, plan);
+  const labels = new Map(options.label ? [] : told?.end.sent().map((one) => [one.id, told.end.label(one)]));
+  // A story is drawn whole, so the page never loads other parts of it.
+  const { beyond: _, ...model } = modelOf(
+    run,
+    { ...plan, label: (one) => labels.get(one.id) ?? plan.label(one) },
+    first,
+  );
+  if (model.steps.length === 0) return model;
+  const ownNames = plan.nodes.map((node) => ownField(narrator?.names ?? {}, node)?.replace(/^the /, ""));
+  const names = plan.nodes.map((node, lane) => ownNames[lane] ?? node);
+  const copies = drawnCopies(plan);
+  const toStop = ({ event, text, nodes, messages = [] }: NarratedStop, at: number): Stop => {
+    const lanes = nodes?.map((node) => plan.nodes.indexOf(node)) ?? splitAtNames(text, names).map(({ lane }) => lane);
+    const arrows = copies.flatMap(({ message }, arrow) => (messages.includes(message.id) ? arrow : []));
+    return { step: stepOf(model, event), at, text, lanes: [...new Set(lanes)].filter((lane) => lane >= 0), arrows };
+  };
+  const stops = told
+    ? told.stops.map(({ moment: { event, at }, messages = [], ...said }) =>
+        toStop({ ...said, event, messages: messages.map(({ id }) => id) }, at),
+      )
+    : options.stops!.map((stop) =>
+        toStop({ ...stop, event: lastEventOfStep(run, stop.event) }, run.trace.events[stop.event]!.at),
+      );
+  const challenge = narrator?.challenge;
+  const narration: NarrationModel = {
+    rules: narrator?.rules ?? [],
+    names,
+    stops: stops.toSorted((a, b) => a.step - b.step),
+    ...factsOf(model, narrator, told),
+    ...(challenge && {
+      challenge: { text: challenge.text, isMet: Boolean(attempt(() => challenge.isMet(told!.end), told!.errors)) },
+    }),
+  };
+  const lanes = model.layout.lanes.map((lane, index) => ({ ...lane, name: ownNames[index] ?? lane.name }));
+  const notes = (told?.errors ?? []).slice(0, 1).map((error) => ({ text: `The narrator has thrown ${String(error)}` }));
+  return { ...model, layout: { ...model.layout, lanes, notes: [...model.layout.notes, ...notes] }, narration };
+}

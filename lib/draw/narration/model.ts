@@ -1,0 +1,36 @@
+/** The narration in a player's model, as plain JSON. A lane is a node's index among the drawn nodes. */
+import type { MachineFact } from "./narrator";
+
+export interface Stop {
+  /** The index of the player's step. Several stops may share one. */
+  readonly step: number;
+  readonly at: number;
+  readonly text: string;
+  /** The nodes and the diagram's arrows that stand out. */
+  readonly lanes: readonly number[];
+  readonly arrows: readonly number[];
+}
+
+export interface NarrationModel {
+  readonly rules: readonly string[];
+  /** Each lane's name in the picture. */
+  readonly names: readonly string[];
+  readonly stops: readonly Stop[];
+  /** The distinct lines that stand beside machines. */
+  readonly facts: readonly MachineFact[];
+  /** Each change of a machine's lines, which are indices into `facts`. The ending counts as one step after the last. */
+  readonly changes: readonly (readonly [step: number, lane: number, facts: readonly number[]])[];
+  readonly challenge?: { readonly text: string; readonly isMet: boolean };
+}
+
+/** Splits a text at the names in it. A part's `lane` is its index in `names`, or -1 for the text between them. */
+export function splitAtNames(text: string, names: readonly string[]): readonly { text: string; lane: number }[] {
+  const forms = names.map((name) => [name, name.charAt(0).toUpperCase() + name.slice(1)]);
+  const patterns = forms
+    .flat()
+    .toSorted((a, b) => b.length - a.length)
+    .map((name) => name.replace(/[$()*+.?[\\\]^{|}]/g, "\\$&"));
+  return text
+    .split(new RegExp(`(?<![\\w-])(${patterns.join("|")})(?![\\w-])`))
+    .map((part) => ({ text: part, lane: forms.findIndex((form) => form.includes(part)) }));
+}

@@ -1,0 +1,113 @@
+/** `narrate`: asks a narrator about each step of a run, and merges its sentences into a few stops. */
+import { checkPositive, OptionError } from "../../options/errors";
+import { option, readOptions, unchecked } from "../../options/table";
+import type { TableFor } from "../../options/table";
+import type { Traced } from "../../trace/replay";
+import { headlineOf } from "../player/log";
+import type { NarratedMoment, NarratedStep, Narrator, Sentence } from "./narrator";
+import { attempt, StepReader } from "./steps";
+import { tell } from "./tell";
+
+/** A sentence with its moment. The ending has no `step`. */
+interface ToldSentence extends Sentence {
+  readonly step?: NarratedStep;
+  readonly moment: NarratedMoment;
+}
+
+/** The result of `narrate`. */
+export interface Narration {
+  readonly steps: readonly NarratedStep[];
+  readonly end: NarratedMoment;
+  /** Everything that the narrator has said, with the ending last. */
+  readonly sentences: readonly ToldSentence[];
+  /** The sentences that remain after merging. */
+  readonly stops: readonly ToldSentence[];
+  /** What the narrator has thrown. Such a step has its plain caption. */
+  readonly errors: unknown[];
+}
+
+const isFunction = (value: unknown): boolean => typeof value === "function";
+const isText = (value: unknown): boolean => typeof value === "string";
+
+const narratorOptions = {
+  rules: option
+    .that((rules) => Array.isArray(rules) && rules.length <= 2 && rules.every(isText), "a list of at most two texts")
+    .optional(),
+  names: option
+    .that((names) => Object(names) === names && Object.values(Object(names)).every(isText), "an object of texts")
+    .optional(),
+  step: option.that(isFunction, "a function"),
+  ending: option.that(isFunction, "a function"),
+  machine: option.that(isFunction, "a function").optional(),
+  label: option.that(isFunction, "a function").optional(),
+  challenge: option
+    .that((one) => isText(Object(one).text) && isFunction(Object(one).isMet), "{ text, isMet(end) }")
+    .optional(),
+  continuesMs: unchecked.by(checkPositive).optional(),
+} satisfies TableFor<Narrator>;
+
+export function checkNarrator(narrator: Narrator): void {
+  if (typeof narrator !== "object" || narrator === null)
+    throw new OptionError("narrator", narrator, "an object with the functions step and ending");
+  readOptions(narratorOptions, narrator);
+}
+
+/** Begins each sentence with a capital, since it may begin with a name such as `the primary`. */
+function toSentence(said: Sentence | string): Sentence {
+  const sentence = typeof said === "string" ? { text: said } : said;
+  return { ...sentence, text: sentence.text.trim().replace(/(?<=^|\w\w\. )[a-z]/g, (letter) => letter.toUpperCase()) };
+}
+
+function sentenceOf(step: NarratedStep, narrator: Narrator, errors: unknown[]): Sentence | undefined {
+  // A node that crashes within a step has no state after it. The crash is the next step.
+  if ("effectsKept" in step.event && step.event.effectsKept !== undefined) return undefined;
+  try {
+    const said = narrator.step(step);
+    const told = said === undefined ? tell.fault(step) : said;
+    return told ? toSentence(told) : undefined;
+  } catch (error) {
+    errors.push(error);
+    return tell.fault(step) ?? { text: headlineOf(step.event), once: headlineOf(step.event) };
+  }
+}
+
+function merged(sentences: readonly ToldSentence[]): readonly ToldSentence[] {
+  const lastOfTopic = new Map(sentences.map((sentence) => [sentence.topic, sentence]));
+  const told = new Set<string>();
+  return sentences
+    .filter((sentence) => sentence.topic === undefined || lastOfTopic.get(sentence.topic) === sentence)
+    .filter(({ once }) => once === undefined || (!told.has(once) && told.add(once)));
+}
+
+/**
+ * Tells a run, as a player with this narrator does.
+ * @param window the times between which the story takes place. Default: the whole run.
+ * @example
+ * const run = simulate({ protocol: raftElection({ members: 3 }), untilMs: 400 });
+ * narrate(run, raftElectionNarrator).stops[0]?.text.startsWith("No server leads"); // → true
+ */
+export function narrate<Run extends Traced>(
+  run: Run,
+  narrator: Narrator<Run>,
+  window?: { from?: number; to?: number },
+): Narration;
+export function narrate(run: Traced, narrator: Narrator, { from = 0, to = Infinity } = {}): Narration {
+  checkNarrator(narrator);
+  const errors: unknown[] = [];
+  const reader = new StepReader(run, narrator, errors);
+  const steps = [...reader.steps(to)];
+  const end = reader.moment();
+  // A simulation goes on after its last event, until its time is up.
+  if ("endedAtMs" in run && end.event === run.trace.events.length - 1) Object.assign(end, { at: run.endedAtMs });
+  let lastFaultAt = -1;
+  const sentences = steps.flatMap((step): ToldSentence[] => {
+    if (tell.fault(step)) lastFaultAt = step.event.at;
+    const sentence = step.event.at < from ? undefined : sentenceOf(step, narrator, errors);
+    if (!sentence) return [];
+    const { messages = [step.received ?? [], step.lost ?? [], step.sent].flat(), topic } = sentence;
+    return [{ ...sentence, messages, topic: topic && `${lastFaultAt} ${topic}`, step, moment: step.after }];
+  });
+  const ending = attempt(() => toSentence(narrator.ending(end)), errors);
+  const last = { ...ending, text: ending?.text || "The run ends.", moment: end };
+  return { steps, end, sentences: [...sentences, last], stops: [...merged(sentences), last], errors };
+}

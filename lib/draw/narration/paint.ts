@@ -1,0 +1,240 @@
+/**
+ * Paints one moment of a narrated run. The messages of the story are arrows with words, and routine traffic is small
+ * dots. At a stop, the machines that its sentence names have a grey halo, and the lines that have changed are bold.
+ */
+import { fontStyles } from "../canvas";
+import type { Shape } from "../element";
+import { element } from "../element";
+import type { Link, Machine, MachinesMoment, Point, Position } from "../machines/moment";
+import { finalProgressByFate, pointsAt } from "../machines/moment";
+import type { Rectangle } from "../machines/paint";
+import { linePath, overlap, paintCross } from "../machines/paint";
+import type { Box, Spot } from "../machines/places";
+import { pointBetweenBoxes } from "../machines/places";
+import { textWidth, truncateToWidth } from "../measure";
+import { weightOf } from "../space/story";
+import type { Colour } from "../theme";
+import { filled, nodeColour, stroked } from "../theme";
+import type { NarratedModel } from "./facts";
+import { describeFact, factsAt, measuredSize, paintFacts } from "./facts";
+import type { Stop } from "./model";
+import type { MachineFact } from "./narrator";
+import type { NarratedLayout } from "./places";
+
+const centred = { ...fontStyles.strong, "text-anchor": "middle" };
+
+function pill({ x, y, width, height }: Rectangle, padding = 0): Shape["attributes"] {
+  const [halfWidth, halfHeight] = [width / 2 + padding, height / 2 + padding];
+  return { x: x - halfWidth, y: y - halfHeight, width: 2 * halfWidth, height: 2 * halfHeight, rx: halfHeight };
+}
+
+function paintLabel(text: string, box: Rectangle, colour: Colour): Shape {
+  return element(
+    "g",
+    {},
+    element("rect", { ...filled("panel"), ...stroked(colour), ...pill(box) }),
+    element("text", { ...filled(colour), ...centred, x: box.x, y: box.y + 4, "font-size": 12 }, text),
+  );
+}
+
+const labelSize = (text: string): { width: number; height: number } => ({
+  width: textWidth(text, measuredSize) + 12,
+  height: 19,
+});
+
+function paintNode({ name, role, condition, colour: hue }: Machine, box: Box, isNamed: boolean): Shape {
+  const colour = condition === "down" ? "bad" : nodeColour(hue);
+  const weight = weightOf(role);
+  const status = { up: "", down: "crashed", paused: "paused" }[condition];
+  return element(
+    "g",
+    { "data-machine": name, "data-named": isNamed ? "" : undefined },
+    isNamed && element("rect", { ...filled("ink"), ...pill(box, 8), opacity: 0.14 }),
+    element("rect", {
+      ...filled(condition === "up" ? "panel" : "line"),
+      ...stroked(colour),
+      ...pill(box),
+      "stroke-width": weight === "thick" ? 5 : 2,
+      "stroke-dasharray": weight === "dashed" ? "6 3" : undefined,
+    }),
+    element(
+      "text",
+      { ...filled(colour), ...centred, x: box.x, y: box.y + 5, "font-size": 15 },
+      truncateToWidth(name, box.width - 8, 13, true),
+    ),
+    condition === "down" && paintCross({ x: box.x + box.width / 2 - 5, y: box.y - 17 }, 6),
+    status !== "" && paintLabel(status, { x: box.x, y: box.y + 22, ...labelSize(status) }, colour),
+  );
+}
+
+function paintLink({ ends, there, back }: Link, { boxes }: NarratedLayout): Shape {
+  const along = (share: number, aside = 0): Spot => pointBetweenBoxes(boxes[ends[0]]!, boxes[ends[1]]!, share, aside);
+  const line = { d: linePath(along(0), along(1)), "data-link": ends.join(" "), "stroke-width": 1.5 };
+  if (there.length + back.length === 0) return element("path", { ...stroked("soft"), ...line, opacity: 0.2 });
+  const { x, y } = along(0.5);
+  return element(
+    "g",
+    { "data-cut": ends.join(" ") },
+    element("path", { ...stroked("bad"), ...line, opacity: 0.6, "stroke-dasharray": "3 5" }),
+    element(
+      "text",
+      { ...filled("bad"), ...centred, class: "halo", x, y: y + 4, "font-size": 12 },
+      there.length > 0 && back.length > 0 ? "cut" : "cut one way",
+    ),
+  );
+}
+
+/** A straight arrow. That of a lost message ends in a cross. */
+export function paintStraightArrow(from: Spot, to: Spot, colour: Colour, isLost: boolean, size = 5): Shape {
+  const [width, height] = [to.x - from.x, to.y - from.y];
+  const scale = size / (Math.sqrt(width * width + height * height) || 1);
+  const [dx, dy] = [width * scale, height * scale];
+  const barb = (side: number): string =>
+    linePath(to, { x: to.x - 1.7 * dx + side * dy, y: to.y - 1.7 * dy - side * dx });
+  const d = linePath(from, to) + (isLost ? "" : barb(1) + barb(-1));
+  return element(
+    "g",
+    {},
+    element("path", { ...stroked(colour), d, "stroke-width": 0.45 * size, "stroke-linecap": "round" }),
+    isLost && paintCross(to, size + 1),
+  );
+}
+
+type StoryPoint = Point & { readonly isTold: boolean };
+
+/** How much of its way a message has behind it at once, if a stop shows it in flight. Its words need the room. */
+const headStart = 0.7;
+
+function storyPoints(model: NarratedModel, position: Position, stop: Stop | undefined): readonly StoryPoint[] {
+  const { stops } = model.narration;
+  const moving = new Map(pointsAt(model, position).map((point) => [point.arrow, point]));
+  return model.layout.arrows.flatMap((arrow, index): StoryPoint | readonly [] => {
+    const point = moving.get(arrow);
+    const tellers = (stop ? [stop] : stops).filter(({ arrows }) => arrows.includes(index));
+    if (tellers.length === 0)
+      return point && (!stop || point.state === "on its way")
+        ? { ...point, share: 0.12 + 0.8 * point.share, isTold: false }
+        : [];
+    const [label, , , fate] = model.machines.flights[index]!;
+    const end = finalProgressByFate[fate ?? "delivered"];
+    if (point?.state === "on its way") {
+      const start = tellers.some(({ step }) => arrow.ended < 0 || step < arrow.ended) ? headStart : 0;
+      return { ...point, share: start * end + (0.92 - start) * point.share, isTold: true };
+    }
+    const isShown =
+      arrow.sent <= position.index && arrow.from !== arrow.to && tellers.some(({ step }) => step >= position.index);
+    return isShown ? { arrow, label, share: end, state: fate ? "lost" : "arrives", isTold: true } : [];
+  });
+}
+
+/** A message's shapes, and the spot at which it is clicked. */
+interface PaintedMessage {
+  readonly point: Point;
+  readonly spot: Spot;
+  readonly way: Shape;
+  readonly words?: Shape;
+}
+
+function paintMessages(
+  points: readonly StoryPoint[],
+  machines: readonly Machine[],
+  { boxes, width }: NarratedLayout,
+): readonly PaintedMessage[] {
+  const taken: Rectangle[] = [...boxes];
+  const told = points.filter(({ isTold }) => isTold);
+  const between = (from: number, to: number): readonly Point[] =>
+    told.filter(({ arrow }) => arrow.from === from && arrow.to === to);
+  const spotOn = (point: Point, share: number, aside = 0): Spot => {
+    const { from, to } = point.arrow;
+    const fellows = between(from, to);
+    const track = fellows.indexOf(point) + (between(to, from).length > 0 ? 0.5 : (1 - fellows.length) / 2);
+    return pointBetweenBoxes(
+      boxes[from]!,
+      boxes[to]!,
+      share,
+      aside + (fellows.includes(point) ? Math.min(21, 60 / fellows.length) * track : 8),
+    );
+  };
+  taken.push(...told.map((point) => ({ ...spotOn(point, point.share), width: 16, height: 16 })));
+  return points.map((point) => {
+    const { arrow, label, state, share, isTold } = point;
+    const colour = nodeColour(machines[arrow.from]!.colour);
+    const tip = spotOn(point, share);
+    if (!isTold) {
+      const dot =
+        state === "lost" ? paintCross(tip, 3) : element("circle", { ...filled(colour), cx: tip.x, cy: tip.y, r: 3.5 });
+      return { point, spot: tip, way: element("g", { "data-point": state, opacity: 0.5 }, dot) };
+    }
+    const rest = { ...stroked(colour), d: linePath(tip, spotOn(point, 1)), "stroke-dasharray": "2 4" };
+    const way = element(
+      "g",
+      { "data-point": state, "data-named": "" },
+      state === "on its way" && element("path", rest),
+      paintStraightArrow(spotOn(point, 0), tip, colour, state === "lost"),
+    );
+    const size = labelSize(label);
+    const places = [0, 18, -18, 34, -34, 54, -54].flatMap((aside) =>
+      [0.55, 0.7, 0.4, 0.8, 0.25].map((part) => ({ ...spotOn(point, part * share, aside), ...size })),
+    );
+    const isFree = (box: Rectangle): boolean =>
+      Math.abs(box.x - width / 2) < (width - box.width) / 2 && !taken.some((other) => overlap(other, box));
+    const spot = places.find(isFree) ?? places[0]!;
+    taken.push(spot);
+    return { point, spot, way, ...(label === "" ? {} : { words: paintLabel(label, spot, colour) }) };
+  });
+}
+
+interface NarratedPicture {
+  readonly shapes: readonly Shape[];
+  readonly messages: readonly PaintedMessage[];
+  /** Each machine in words. */
+  readonly descriptions: readonly string[];
+}
+
+/** @param stop the stop at which the player waits, if any */
+export function paintNarrated(
+  model: NarratedModel,
+  layout: NarratedLayout,
+  { machines, links }: MachinesMoment,
+  position: Position,
+  stop?: Stop,
+): NarratedPicture {
+  const { narration } = model;
+  const at = stop?.at ?? position.at;
+  const isEnding = stop === narration.stops.at(-1) && position.index === model.steps.length - 1;
+  const previous = stop && narration.stops[narration.stops.indexOf(stop) - 1];
+  const facts = machines.map((_, lane) => factsAt(narration, position.index + Number(isEnding), lane));
+  const notes = machines.map(({ name, colour: hue }, lane) => {
+    const colour = nodeColour(hue);
+    const isNew = (fact: MachineFact): boolean =>
+      fact.timer
+        ? stop?.lanes.includes(lane) === true &&
+          (fact.timer.dueAt - at < 0.001 || fact.timer.setAt > (previous?.at ?? at))
+        : previous !== undefined && !factsAt(narration, previous.step, lane).includes(fact);
+    const { x, y } = layout.notes[lane]!;
+    return element(
+      "g",
+      { transform: `translate(${Math.round(x)} ${Math.round(y)})`, "font-size": 13 },
+      layout.isNarrow && element("text", { ...filled(colour), ...fontStyles.strong, y: -5 }, name),
+      ...paintFacts(facts[lane]!, { model, at, colour, width: layout.notesWidth }, isNew).shapes,
+    );
+  });
+  const messages = paintMessages(storyPoints(model, position, stop), machines, layout);
+  return {
+    shapes: [
+      ...links.map((link) => paintLink(link, layout)),
+      ...messages.map(({ way }) => way),
+      ...machines.map((machine, lane) => paintNode(machine, layout.boxes[lane]!, stop?.lanes.includes(lane) === true)),
+      ...notes,
+      ...messages.flatMap(({ words }) => words ?? []),
+    ],
+    messages,
+    descriptions: machines.map(({ name, condition }, lane) => {
+      const lines = [
+        ...(condition === "up" ? [] : [condition]),
+        ...facts[lane]!.map((fact) => describeFact(fact, at, model)),
+      ];
+      return `${name}: ${lines.join("; ") || "running"}`;
+    }),
+  };
+}

@@ -1,0 +1,148 @@
+/** Divides a run into the steps that a narrator is given, each with the moments before and after it. */
+import { ownField } from "../../model/data";
+import type { NodeId } from "../../protocol";
+import { endOfStep, momentsOf } from "../../trace/moments";
+import type { TimerChange, Traced } from "../../trace/replay";
+import type { CutEvent, TraceEvent } from "../../trace/trace";
+import { formatCompactData, operation } from "../words";
+import type { NarratedMessage, NarratedMoment, NarratedStep, Narrator, PendingTimer } from "./narrator";
+
+/** Calls a narrator's function. A reader's edit can lead to a state that it does not expect. */
+export function attempt<Value>(compute: () => Value, errors: unknown[]): Value | undefined {
+  try {
+    return compute();
+  } catch (error) {
+    errors.push(error);
+    return undefined;
+  }
+}
+
+function plainLabel({ message, request }: NarratedMessage): string {
+  if (request) return formatCompactData(message.result ?? "ok", 28);
+  if (message?.id === undefined) return operation(message, 28);
+  const { id: _, ...fields } = message;
+  return operation(fields, 28);
+}
+
+/** For each event, the message that it sends, delivers or loses. */
+function messagesOf(events: readonly TraceEvent[]): readonly (NarratedMessage | undefined)[] {
+  const requests = new Map<string, unknown>();
+  return events.map((event) => {
+    if (!("message" in event)) return undefined;
+    const { id, at, message } = event;
+    const from = event.kind === "send" ? event.node : event.from;
+    const to = event.kind === "deliver" ? event.node : event.to;
+    const { kind, id: call } = Object(message);
+    if (kind === "ok") return { id, at, from, to, message, request: requests.get(JSON.stringify([to, from, call])) };
+    if (call !== undefined) requests.set(JSON.stringify([from, to, call]), message);
+    return { id, at, from, to, message };
+  });
+}
+
+/** The last event of a step, in which a client may also begin operations. */
+export function lastEventOfStep(run: Traced, first: number): number {
+  const { events } = run.trace;
+  const last = endOfStep(run, first);
+  const [event, next] = [events[first]!, events[last + 1]];
+  if (next?.at !== event.at) return last;
+  const goesOn = next.kind === "invoke" && "node" in event && next.node === event.node;
+  return goesOn ? lastEventOfStep(run, last + 1) : last;
+}
+
+const isFirstStart = (event: TraceEvent | undefined): boolean => event?.kind === "start" && event.at === 0;
+
+type NodeTimer = PendingTimer & { readonly node: NodeId };
+
+/** Walks through a run once. The lists in its fields are replaced, never changed, so moments can keep them. */
+export class StepReader {
+  private timers: readonly NodeTimer[] = [];
+  private cuts: readonly CutEvent[] = [];
+  private paused: readonly NodeId[] = [];
+  private nextEvent = 0;
+  private nextTimerChange = 0;
+  private readonly timerChanges: readonly TimerChange[];
+  private readonly messages: ReturnType<typeof messagesOf>;
+  private readonly momentAt: ReturnType<typeof momentsOf<Traced>>;
+
+  constructor(
+    private readonly run: Traced,
+    private readonly narrator: Narrator,
+    private readonly errors: unknown[],
+  ) {
+    this.timerChanges = run.timerChanges?.() ?? [];
+    this.messages = messagesOf(run.trace.events);
+    this.momentAt = momentsOf(run);
+  }
+
+  /** The steps up to a time. */
+  *steps(until: number): Generator<NarratedStep> {
+    const { events } = this.run.trace;
+    let before = this.moment();
+    while (this.nextEvent < events.length && events[this.nextEvent]!.at <= until) {
+      const first = this.nextEvent;
+      const event = events[first]!;
+      const [node, isStart] = [("node" in event && event.node) || "", isFirstStart(event)];
+      const fired = this.timers.find((one) => event.kind === "timer" && one.node === node && one.name === event.timer);
+      this.timers = this.timers.filter((timer) => timer !== fired);
+      this.passStep();
+      if (isStart) while (isFirstStart(events[this.nextEvent])) this.passStep();
+      const after = this.moment(fired);
+      const indicesOf = (kind: TraceEvent["kind"]): number[] =>
+        events.slice(first, this.nextEvent).flatMap((other, offset) => (other.kind === kind ? first + offset : []));
+      const sent = indicesOf("send").map((index) => this.messages[index]!);
+      const received = event.kind === "deliver" ? this.messages[first] : undefined;
+      if (event.kind !== "lose") yield { event, node, isStart, before, after, received, lost: undefined, fired, sent };
+      const loss = { node: "", isStart: false, before: after, after, received: undefined, fired: undefined, sent: [] };
+      for (const index of indicesOf("lose")) yield { ...loss, event: events[index]!, lost: this.messages[index] };
+      before = fired ? this.moment() : after;
+    }
+  }
+
+  private passStep(): void {
+    const event = this.run.trace.events[this.nextEvent]!;
+    this.nextEvent = lastEventOfStep(this.run, this.nextEvent) + 1;
+    if (event.kind === "cut") this.cuts = [...this.cuts, event];
+    if (event.kind === "heal") this.cuts = this.cuts.filter(({ id }) => id !== event.id);
+    if (event.kind === "pause") this.paused = [...this.paused, event.node];
+    if (event.kind === "resume" || event.kind === "crash")
+      this.paused = this.paused.filter((node) => node !== event.node);
+    if (event.kind === "crash") this.timers = this.timers.filter(({ node }) => node !== event.node);
+    while ((this.timerChanges[this.nextTimerChange]?.event ?? Infinity) < this.nextEvent) {
+      const { node, name, dueAt } = this.timerChanges[this.nextTimerChange++]!;
+      const others = this.timers.filter((timer) => timer.node !== node || timer.name !== name);
+      this.timers = dueAt === undefined ? others : [...others, { node, name, dueAt, setAt: event.at, setBy: event }];
+    }
+  }
+
+  /** The moment after the steps that have been read. */
+  moment(fired?: NodeTimer): NarratedMoment {
+    const { cuts, paused, nextEvent, narrator } = this;
+    const timers = fired ? [fired, ...this.timers] : this.timers;
+    const moment = this.momentAt(Math.max(0, nextEvent - 1));
+    const { events } = this.run.trace;
+    const select = (eventKind: TraceEvent["kind"]) => (kind?: string) =>
+      this.messages.filter(
+        (one, index): one is NarratedMessage =>
+          index < nextEvent && events[index]!.kind === eventKind && (kind === undefined || one!.message?.kind === kind),
+      );
+    const additions: Omit<NarratedMoment, keyof typeof moment> = {
+      sent: select("send"),
+      delivered: select("deliver"),
+      calls(node) {
+        const waits: readonly unknown[] = moment.isDown(node) ? [] : (Object(moment.states[node]).running?.waits ?? []);
+        return waits.flatMap((wait) => {
+          const { request } = Object(wait);
+          const sent = request ? additions.sent(request.kind) : [];
+          return sent.find(({ from, message }) => from === node && message.id === request.id) ?? [];
+        });
+      },
+      timer: (node, name) =>
+        timers.find((timer) => timer.node === node && [timer.name, timer.name.replace(/ \d+$/, "")].includes(name)),
+      isCut: (from, to) => cuts.some(({ links }) => links.some((link) => link[0] === from && link[1] === to)),
+      isPaused: (node) => paused.includes(node),
+      name: (node) => ownField(narrator.names ?? {}, node) ?? node,
+      label: (one) => String(attempt(() => narrator.label?.(one.message, one.request), this.errors) ?? plainLabel(one)),
+    };
+    return Object.assign(moment, additions);
+  }
+}

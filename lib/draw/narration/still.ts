@@ -1,0 +1,103 @@
+/** A narrated run without scripts: one picture with a numbered row for each stop, and the same as text. */
+import { canvas, fontStyles } from "../canvas";
+import type { Shape } from "../element";
+import { element, markup } from "../element";
+import { linksAt, machinesAt } from "../machines/moment";
+import { paintCross } from "../machines/paint";
+import type { MachinesSnapshot } from "../machines/still";
+import { textWidth, truncateToWidth, wrapped } from "../measure";
+import { weightOf } from "../space/story";
+import { drawnColours, filled, nodeColour, stroked } from "../theme";
+import { timeText } from "../words";
+import type { NarratedModel } from "./facts";
+import type { Stop } from "./model";
+import { paintStraightArrow } from "./paint";
+
+const width = 780;
+
+/** A stop's piece of a space-time diagram: the nodes' lines, the cuts between them, and the stop's messages. */
+function paintRow(
+  model: NarratedModel,
+  stop: Stop,
+  xOf: (lane: number) => number,
+  top: number,
+  height: number,
+): Shape[] {
+  const machines = machinesAt(model, stop.step);
+  const lines = machines.flatMap(({ condition, role, colour: hue }, lane) => {
+    const [x, y, colour] = [xOf(lane), top + 14, nodeColour(hue)];
+    if (condition === "down") return paintCross({ x, y }, 4);
+    const line = element("path", {
+      ...stroked(colour),
+      d: `M${x} ${top}v${height}`,
+      "stroke-width": weightOf(role) === "thick" ? 4 : undefined,
+      "stroke-dasharray": condition === "paused" ? "2 4" : undefined,
+    });
+    return stop.lanes.includes(lane) ? [line, element("circle", { ...filled(colour), cx: x, cy: y, r: 5 })] : line;
+  });
+  const cuts = linksAt(model, stop.step)
+    .filter(({ ends, there, back }) => ends[1] === ends[0] + 1 && there.length + back.length > 0)
+    .map(({ ends }) =>
+      element("path", { ...stroked("bad"), d: `M${xOf(ends[0] + 0.5)} ${top}v${height}`, "stroke-dasharray": "4 3" }),
+    );
+  const arrows = stop.arrows.flatMap((index, row) => {
+    const { from, to, end, ended } = model.layout.arrows[index]!;
+    const [y, isLost] = [top + 25 + 8 * row, end === "lost" && ended <= stop.step];
+    const tip = { x: xOf(isLost ? to + 0.3 * Math.sign(from - to) : to), y };
+    return from === to
+      ? []
+      : paintStraightArrow({ x: xOf(from), y }, tip, nodeColour(machines[from]!.colour), isLost, 3);
+  });
+  return [...lines, ...cuts, ...arrows];
+}
+
+/** @param until the time after which no stop is shown */
+export function renderStops(model: NarratedModel, until: number): MachinesSnapshot {
+  const { rules, names } = model.narration;
+  const stops = model.narration.stops.filter(({ at }) => at <= until);
+  const laneWidth = Math.floor(
+    Math.min(360 / names.length, Math.max(44, ...names.map((name) => textWidth(name, 12) + 8))),
+  );
+  const xOf = (lane: number): number => Math.round(70 + (lane + 0.5) * laneWidth);
+  const textLeft = 110 + names.length * laneWidth;
+  const timeOf = ({ at }: Stop): string => timeText(model.time, Math.round(at));
+  const ruleLines = rules.flatMap((rule) => wrapped(rule, width - 24, 11.5));
+  let top = 34 + 17 * ruleLines.length;
+  const shapes = [
+    ...ruleLines.map((line, index) => element("text", { ...filled("soft"), x: 12, y: 20 + 17 * index }, line)),
+    ...names.map((name, lane) => {
+      const style = {
+        ...filled(nodeColour(model.layout.lanes[lane]!.colour)),
+        ...fontStyles.strong,
+        "text-anchor": "middle",
+      };
+      return element("text", { ...style, x: xOf(lane), y: top - 7 }, truncateToWidth(name, laneWidth, 11.5));
+    }),
+  ];
+  for (const [index, stop] of stops.entries()) {
+    const lines = wrapped(stop.text, width - textLeft - 12, 13);
+    const height = Math.max(18 * lines.length + 14, 8 * stop.arrows.length + 26);
+    const letters = { ...filled("ink"), "font-size": 13.5 };
+    shapes.push(
+      element("path", { ...stroked("line"), d: `M12 ${top}H${width - 12}` }),
+      element("text", { ...filled("soft"), x: 12, y: top + 19 }, timeOf(stop)),
+      ...paintRow(model, stop, xOf, top, height),
+      element(
+        "text",
+        { ...letters, ...fontStyles.strong, x: textLeft - 8, y: top + 19, "text-anchor": "end" },
+        `${index + 1}.`,
+      ),
+      ...lines.map((line, row) => element("text", { ...letters, x: textLeft, y: top + 19 + 18 * row }, line)),
+    );
+    top += height;
+  }
+  const title = "The run, stop by stop";
+  const sentences = [...rules, ...stops.map((stop, index) => `${index + 1}. (${timeOf(stop)}) ${stop.text}`)];
+  const picture = canvas(
+    { width, height: top + 10 },
+    { title, description: sentences.join(" ") },
+    new Set(drawnColours),
+    shapes,
+  );
+  return { svg: markup(picture), words: [`${title}.`, ...sentences].join("\n") };
+}

@@ -1,0 +1,204 @@
+/**
+ * Tells Raft's elections. Votes are counted from the messages, not from `votesGranted`: with an edited rule, that list
+ * may hold old and repeated votes.
+ */
+import type { NarratedMessage, NarratedMoment, NarratedStep, Narrator, Sentence } from "../draw/narration/narrator";
+import { tell } from "../draw/narration/tell";
+import type { NodeId } from "../protocol";
+import type { ElectionState } from "../protocols/raft/raft";
+
+const { list } = tell;
+
+/** A client's state has none of these fields. */
+const stateOf = ({ states }: NarratedMoment, node: NodeId): ElectionState => Object(states[node]);
+const serversOf = (moment: NarratedMoment): NodeId[] =>
+  moment.nodes.filter((node) => "votedFor" in stateOf(moment, node));
+const majorityOf = (moment: NarratedMoment): number => Math.floor(serversOf(moment).length / 2) + 1;
+const runningIn = (moment: NarratedMoment): NodeId[] => serversOf(moment).filter((node) => !moment.isDown(node));
+const leadersIn = (moment: NarratedMoment): NodeId[] =>
+  runningIn(moment).filter((node) => stateOf(moment, node).role === "leader");
+
+const votesFor = (replies: readonly NarratedMessage[], candidate: NodeId, term: number): NarratedMessage[] =>
+  replies.filter(({ to, message }) => to === candidate && message.voteGranted && message.term === term);
+
+/** The servers whose votes a candidate has in its term, beginning with itself. */
+function votersOf(moment: NarratedMoment, node: NodeId): NodeId[] {
+  const votes = votesFor(moment.delivered("RequestVoteReply"), node, stateOf(moment, node).currentTerm);
+  return [...new Set([node, ...votes.map(({ from }) => from)])];
+}
+
+/** The delivery that last restarted a server's timer, if it was a heartbeat of this leader. */
+function heartbeatsOf(moment: NarratedMoment, leader: NodeId): { id: number; node: NodeId }[] {
+  return serversOf(moment).flatMap((node) => {
+    const cause = moment.timer(node, "election")?.setBy;
+    return cause?.kind === "deliver" && cause.from === leader && Object(cause.message).kind === "AppendEntries"
+      ? cause
+      : [];
+  });
+}
+
+function stands({ node, before, after, sent, fired }: NarratedStep): Sentence | undefined {
+  if (!fired || sent[0]?.message.kind !== "RequestVote") return undefined;
+  const { term } = sent[0].message;
+  if (stateOf(before, node).role === "candidate") {
+    const votes = `${votersOf(before, node).length} of the ${majorityOf(after)} votes that it needs`;
+    return { text: `${node}'s timer runs out with ${votes}, so it asks again, for term ${term}.`, topic: "again" };
+  }
+  const cause = "message" in fired.setBy ? Object(fired.setBy.message).kind : undefined;
+  const ms = Math.round(after.at - fired.setAt);
+  const isSilence =
+    cause === "AppendEntries" && !before.delivered(cause).some(({ to, at }) => to === node && at > fired.setAt);
+  const wait = isSilence ? `has heard no heartbeat for ${ms} ms` : `has waited ${ms} ms`;
+  // In a minority the servers take turns to stand, so a repeat need not come from a candidate.
+  const topic = cause === "RequestVote" ? "again" : undefined;
+  return {
+    text: `${node} ${wait}: its timer runs out, so it votes for itself and asks for votes to lead term ${term}.`,
+    topic,
+  };
+}
+
+function answers({ node, before, after, sent: [reply] }: NarratedStep, request: NarratedMessage): Sentence | undefined {
+  const [candidate, { term }] = [request.from, request.message];
+  if (reply?.message.term !== term) return undefined;
+  const otherChoiceOf = (voter: NodeId): NodeId | undefined => {
+    const own = before.sent().filter(({ from, message }) => from === voter && message.term === term);
+    if (own.some(({ message }) => message.kind === "RequestVote")) return "itself";
+    return own.find(({ to, message }) => message.voteGranted && to !== candidate)?.to;
+  };
+  const other = otherChoiceOf(node);
+  if (!reply!.message.voteGranted)
+    return other === undefined
+      ? undefined
+      : { text: `${node} refuses ${candidate}: it has already voted for ${other} in term ${term}.`, once: "refusal" };
+  if (other)
+    return {
+      text: `${node} votes for ${candidate}, although it has already voted for ${other} in term ${term}.`,
+      once: "twice",
+    };
+  if (stateOf(after, candidate).role !== "candidate") return undefined;
+  const messages = votesFor(after.sent("RequestVoteReply"), candidate, term).filter(({ from }) => !otherChoiceOf(from));
+  const voters = list(messages.map(({ from }) => from).toSorted(), "has", "have");
+  return {
+    text: `${voters} voted for ${candidate}, having voted for nobody else in term ${term}.`,
+    messages,
+    topic: `votes ${candidate} ${term}`,
+    once: "votes",
+  };
+}
+
+function wins({ node, after }: NarratedStep): Sentence {
+  const term = stateOf(after, node).currentTerm;
+  const voters = votersOf(after, node);
+  const others =
+    voters.length > 1 ? ` and ${voters.length > 2 ? "those" : "that"} of ${list(voters.slice(1).toSorted())}` : "";
+  const judgement = voters.length >= majorityOf(after) ? "a majority, so" : "no majority, yet";
+  return {
+    text: `${node} has its own vote${others}: ${voters.length} of ${serversOf(after).length} is ${judgement} it now leads term ${term}.`,
+    messages: votesFor(after.sent("RequestVoteReply"), node, term),
+  };
+}
+
+function hearsLeader({ node, before, after }: NarratedStep, { from, message }: NarratedMessage): Sentence | undefined {
+  const isRoutine = before
+    .delivered("AppendEntries")
+    .some((earlier) => earlier.to === node && earlier.message.term === message.term);
+  if (isRoutine || !leadersIn(after).includes(from)) return undefined;
+  const messages = heartbeatsOf(after, from);
+  if (messages.length === 0) return undefined;
+  const timers = `${messages.length > 1 ? "timers" : "timer"} of ${list(messages.map((heartbeat) => heartbeat.node))}`;
+  return {
+    text: `Heartbeats from the leader ${from} restart the ${timers}.`,
+    messages,
+    topic: `heartbeats ${message.term}`,
+    once: "heartbeats",
+  };
+}
+
+function tellStep(step: NarratedStep): Sentence | string | undefined {
+  const { event, node, before, after, received } = step;
+  if (step.isStart) {
+    const [leader] = leadersIn(after);
+    return leader
+      ? `${leader} begins as the leader.`
+      : "No server leads yet, so no heartbeats come, and every server's timer is running down.";
+  }
+  const [was, now] = [stateOf(before, node), stateOf(after, node)];
+  if (event.kind === "crash" && was.role === "leader")
+    return `The leader ${node} crashes. Nobody is told, but it sends no more heartbeats.`;
+  if (was.role !== "leader" && now.role === "leader" && event.kind !== "start") return wins(step);
+  if (!received) return stands(step);
+  const { kind, term } = received.message;
+  if (was.role === "leader" && now.role !== "leader" && term > was.currentTerm)
+    return `${node} hears of the newer term ${term} from ${received.from}, so it stops leading.`;
+  if (kind === "RequestVote") return answers(step, received);
+  return kind === "AppendEntries" ? hearsLeader(step, received) : undefined;
+}
+
+/** The running servers that can exchange messages with this one, which is among them. */
+const reachOf = (moment: NarratedMoment, node: NodeId): number =>
+  runningIn(moment).filter(
+    (other) => other === node || !(moment.isPaused(other) || moment.isCut(node, other) || moment.isCut(other, node)),
+  ).length;
+
+function ending(end: NarratedMoment): Sentence | string {
+  const [leaders, size, majority] = [leadersIn(end), serversOf(end).length, majorityOf(end)];
+  if (leaders.length === 0) {
+    const reach = Math.max(0, ...runningIn(end).map((node) => reachOf(end, node)));
+    return reach < majority
+      ? `No server leads: a leader needs ${majority} of the ${size} votes, and no server can get more than ${reach}.`
+      : "No server leads when the run ends.";
+  }
+  const sentences = leaders.map((node) => {
+    const leads = `${node} leads term ${stateOf(end, node).currentTerm}`;
+    if (end.isPaused(node)) return `${leads}, but is paused.`;
+    const reach = reachOf(end, node);
+    return `${leads}, ${reach < majority ? "but is in touch with only" : "and is in touch with"} ${reach - 1} of the ${size - 1} other servers.`;
+  });
+  return { text: `In the end, ${sentences.join(" ")}`, messages: leaders.flatMap((node) => heartbeatsOf(end, node)) };
+}
+
+/**
+ * The narrator of `raftElection`, also with edited rules.
+ * @example
+ * const run = simulate({ protocol: raftElection({ members: 3 }), untilMs: 400 });
+ * String(player(run, { narrator: raftElectionNarrator })).includes("is a majority"); // → true
+ */
+export const raftElectionNarrator: Narrator = {
+  rules: [
+    "A leader keeps sending heartbeats. Every other server runs a timer of random length, and restarts it at each heartbeat or vote.",
+    "A server whose timer runs out calls an election. Elections are numbered (terms), and each server has one vote per term.",
+  ],
+  step: tellStep,
+  ending,
+  machine(node, moment) {
+    const { role, currentTerm: term, votedFor } = stateOf(moment, node);
+    if (moment.isDown(node)) return [role === "leader" && `was the leader of term ${term}`];
+    if (!role) return [];
+    const running = moment.timer(node, "election");
+    const timer = running && { text: "timer", timer: running };
+    if (role === "follower")
+      return [
+        role,
+        timer,
+        votedFor === null
+          ? "has not voted" + (term > 0 ? ` in term ${term}` : "")
+          : `voted for ${votedFor === node ? "itself" : votedFor} in term ${term}`,
+      ];
+    const tally = { from: votersOf(moment, node), of: serversOf(moment).length, needed: majorityOf(moment) };
+    const hasAsked = moment.sent("RequestVote").some(({ from }) => from === node);
+    const votes = `${tally.from.length} ${tally.from.length === 1 ? "vote" : "votes"}, needs ${tally.needed}`;
+    return [`${role} ${role === "leader" ? "of" : "for"} term ${term}`, timer, hasAsked && { text: votes, tally }];
+  },
+  label({ kind, voteGranted }) {
+    if (kind === "RequestVoteReply") return voteGranted ? "yes" : "no";
+    return { RequestVote: "vote for me?", AppendEntries: "heartbeat", AppendEntriesReply: "reply" }[kind as string];
+  },
+  challenge: {
+    text: "Leave some servers running, but unable to elect a leader.",
+    isMet: (end) =>
+      leadersIn(end).length === 0 &&
+      runningIn(end).length > 0 &&
+      runningIn(end).every((node) => reachOf(end, node) < majorityOf(end)),
+  },
+  continuesMs: 800,
+};

@@ -40,7 +40,7 @@ function heartbeatsOf(moment: NarratedMoment, leader: NodeId): { id: number; nod
 function stands({ node, before, after, sent, fired }: NarratedStep): Sentence | undefined {
   if (!fired || sent[0]?.message.kind !== "RequestVote") return undefined;
   const { term } = sent[0].message;
-  if (stateOf(before, node).role === "candidate") {
+  if (stateOf(before, node).role === "candidate" && votersOf(before, node).length < majorityOf(after)) {
     const votes = `${votersOf(before, node).length} of the ${majorityOf(after)} votes that it needs`;
     return { text: `${node}'s timer runs out with ${votes}, so it asks again, for term ${term}.`, topic: "again" };
   }
@@ -186,7 +186,7 @@ export const raftElectionNarrator: Narrator = {
       ];
     const tally = { from: votersOf(moment, node), of: serversOf(moment).length, needed: majorityOf(moment) };
     const hasAsked = moment.sent("RequestVote").some(({ from }) => from === node);
-    const votes = `${tally.from.length} ${tally.from.length === 1 ? "vote" : "votes"}, needs ${tally.needed}`;
+    const votes = `${tally.from.length} ${tally.from.length === 1 ? "vote" : "votes"}${role === "leader" ? ` of ${tally.of}` : `, needs ${tally.needed}`}`;
     return [`${role} ${role === "leader" ? "of" : "for"} term ${term}`, timer, hasAsked && { text: votes, tally }];
   },
   label({ kind, voteGranted }) {

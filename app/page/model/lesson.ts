@@ -53,7 +53,7 @@ export const lesson: readonly LessonPart[] = [
   {
     startMinute: 60,
     title: "An election",
-    instructions: "Click the crash above the slider, and step on with →. What does each server know?",
+    instructions: "Go from sentence to sentence with →. What does each server know?",
     target: { chapter: election, place: { section: "the-leader-crashes" } },
   },
   {

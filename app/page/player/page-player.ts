@@ -29,6 +29,8 @@ import { hitTest, type TargetHit } from "./hit-testing";
 
 export { loadMachinesView } from "./view-switch";
 
+const isPresenting = (): boolean => document.querySelector("[data-presenting]") !== null;
+
 export class PagePlayer extends Player {
   declare protected diagram: PageDiagram;
   declare protected controls: PageControls;
@@ -433,11 +435,11 @@ export class PagePlayer extends Player {
     return !this.story && !this.runs.comparison && this.original.whole !== true && this.original.first > 0;
   }
 
-  /** Marks the run's key moments on the slider. */
+  /** Marks the run's key moments on the slider. In a presentation, those that lie ahead would give the result away. */
   private showLandmarks(): void {
     this.controls.showLandmarks(
       (event) =>
-        this.hidesOutcome && event > this.furthestSeenEvent
+        (this.hidesOutcome || isPresenting()) && event > this.furthestSeenEvent
           ? undefined
           : sliderFractionOf(event, this.model, this.eventCount),
       0.56 * 11 * this.panes.zoom,
@@ -468,7 +470,7 @@ export class PagePlayer extends Player {
     this.controls.showBackButton(
       this.hidesOutcome && event !== steps[first]!.event ? timeOf(this.original, first) : undefined,
     );
-    if (this.hidesOutcome && this.currentEvents().last > this.furthestSeenEvent) {
+    if ((this.hidesOutcome || isPresenting()) && this.currentEvents().last > this.furthestSeenEvent) {
       this.furthestSeenEvent = this.currentEvents().last;
       this.showLandmarks();
     }
@@ -614,7 +616,7 @@ export class PagePlayer extends Player {
     const isForward = ["ArrowRight", "PageDown", " "].includes(key);
     if (key === "Home" || key === "End") this.goToStop(this.story!.stops.at(key === "Home" ? 0 : -1));
     else if (!isForward && key !== "ArrowLeft" && key !== "PageUp") return;
-    else if (key.startsWith("Page") && document.querySelector("[data-presenting]")) return;
+    else if (key.startsWith("Page") && isPresenting()) return;
     else if (!this.moveByStop(isForward ? 1 : -1)) return;
     event.preventDefault();
     event.stopPropagation();

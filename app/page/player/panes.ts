@@ -75,9 +75,9 @@ export class Panes {
     const foldedRun: FoldedRun =
       machines || isFitted
         ? { model: unfolded, bands: [] }
-      : unfolded.narration
-        ? { model: unfolded, bands: [], ...(other && !this.element.closest("[data-story]") ? { other } : {}) }
-        : foldRepetitions(unfolded, { expandedTimes: this.expandedTimes, pinnedTime: this.pinnedTime, other });
+        : unfolded.narration
+          ? { model: unfolded, bands: [], ...(other && !this.element.closest("[data-story]") ? { other } : {}) }
+          : foldRepetitions(unfolded, { expandedTimes: this.expandedTimes, pinnedTime: this.pinnedTime, other });
     const width = this.element.clientWidth;
     const isSideBySide =
       foldedRun.other && width / zoom >= 2 * Math.max(300, 70 + foldedRun.model.layout.lanes.length * 56);

@@ -23,10 +23,11 @@ export const storyStyle = `
 .dln-try{grid-column:1/-1;font-weight:650;line-height:1.3;color:var(--dl-accent)}
 .dln-try.is-met{color:var(--dl-good)}
 .dlp[data-story]{--story-details:none}
-.dlp[data-story] :is(.dlp-bar,.dlp-notes,.dlm-key,.dlm-sliders),.dlp.dlp.dlp[data-story] .dlp-side.dlp-side{display:none}
+.dlp[data-story] :is(.dlp-bar,.dlp-notes,.dlm-sliders),.dlp.dlp.dlp[data-story] .dlp-side.dlp-side{display:none}
 .dlp.dlp.dlp[data-story] .dlp-body.dlp-body{--side:0px}
 .dlp[data-story]:not([data-machines]) .dlp-panes{max-height:var(--story-height)}
-.dlp:not([data-story]) .dln-rules{display:none}
+.dlp:not([data-story]) .dln-rules,.dlp .dlm-key{display:none}
+.dlp:not([data-story]) .dlp-body{--player-height:max(240px,var(--story-height) - 90px)}
 .dlm .dlm-stage ul>li.has-words{height:24px;z-index:1}
 .dlm [aria-label=Machines]>li{z-index:1}
 .dlm [aria-label=Machines] button{border-radius:99px}

@@ -64,7 +64,7 @@ export class Story {
     const hint = html(
       "p",
       { class: "dln-hint" },
-      "Click a machine to crash it, a line to cut it, or a message to lose it.",
+      "Click a machine to crash it, a line to cut it, or a message (an arrow or a dot) to lose it.",
     );
     this.foot = html(
       "div",

@@ -153,8 +153,10 @@ export function linksAt({ machines: { links, outages } }: MachinesModel, index: 
 
 export function machinesMoment(model: MachinesModel, position: Position): MachinesMoment {
   const { index } = position;
-  // A story leaves out the cut links that no message would use.
-  const links = linksAt(model, index).slice(0, model.narration ? model.machines.links.length : undefined);
+  const all = linksAt(model, index);
+  // A story leaves out the cut links that no message would use, if others show the cut.
+  const used = all.slice(0, model.machines.links.length);
+  const links = model.narration && used.some(({ there, back }) => there.length + back.length > 0) ? used : all;
   return { machines: machinesAt(model, index), points: pointsAt(model, position), links };
 }
 

@@ -2,6 +2,7 @@
 import { ownField } from "../../model/data";
 import { OptionError } from "../../options/errors";
 import type { Traced } from "../../trace/replay";
+import type { Pair, Scene } from "../machines/scene";
 import { modelOf } from "../player/build";
 import type { PlayerModel } from "../player/model";
 import type { PlayerOptions } from "../player/options";
@@ -73,6 +74,17 @@ function factsOf(model: PlayerModel, narrator?: Narrator, told?: Narration): Pic
   return { facts: [...indexByJson.keys()].map((json) => JSON.parse(json) as MachineFact), changes };
 }
 
+/** Links all members of a cluster. The links that carry messages would give away which of them is going to lead. */
+function withClusterLinks(scene: Scene, { protocols }: Traced): Scene {
+  const { names, links } = scene;
+  const knows = (from: number, to: number): boolean =>
+    ownField(protocols, names[from]!)?.members?.includes(names[to]!) === true;
+  const unused = names
+    .flatMap((_, to) => Array.from({ length: to }, (__, from): Pair => [from, to]))
+    .filter(([a, b]) => knows(a, b) && knows(b, a) && !links.some((link) => link.includes(a) && link.includes(b)));
+  return { ...scene, links: [...links, ...unused] };
+}
+
 /**
  * Like `modelOf`, with the narration that the options ask for.
  * @param first the event that is shown at first
@@ -117,5 +129,10 @@ export function narratedModelOf(run: Traced, plan: Plan, first: number, options:
   };
   const lanes = model.layout.lanes.map((lane, index) => ({ ...lane, name: ownNames[index] ?? lane.name }));
   const notes = (told?.errors ?? []).slice(0, 1).map((error) => ({ text: `The narrator has thrown ${String(error)}` }));
-  return { ...model, layout: { ...model.layout, lanes, notes: [...model.layout.notes, ...notes] }, narration };
+  return {
+    ...model,
+    layout: { ...model.layout, lanes, notes: [...model.layout.notes, ...notes] },
+    machines: withClusterLinks(model.machines!, run),
+    narration,
+  };
 }

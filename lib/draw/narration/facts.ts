@@ -26,7 +26,7 @@ function wordsOf({ text, timer }: MachineFact, at: number): string {
   if (!timer) return text;
   const length = Math.round(timer.dueAt - timer.setAt);
   const left = timer.dueAt - at;
-  return `${text}: ${left < 0.001 ? `${length} ms are up` : `${Math.min(length, Math.ceil(left - 0.001))} of ${length} ms left`}`;
+  return `${text}: ${left < 0.001 ? `${length} ms are up` : `${Math.min(length, Math.round(left))} of ${length} ms left`}`;
 }
 
 /** A line for a screen reader. */
@@ -88,9 +88,12 @@ interface FactSetting {
 function glyphOf({ timer, tally, log, icon, tone }: MachineFact, { model, at, colour, width }: FactSetting): Glyph {
   if (timer) {
     const share = Math.min(1, Math.max(0, (timer.dueAt - at) / (timer.dueAt - timer.setAt || 1)));
-    const bar = { y: 4.5, height: 9, rx: 2 };
-    const frame = element("rect", { ...filled("panel"), ...stroked(colour), ...bar, width: 44 });
-    return { width: 50, shapes: [frame, element("rect", { ...filled(colour), ...bar, width: 44 * share })] };
+    const bar = { y: 4.5, height: 9, rx: 2, width: width < 200 ? 24 : 44 };
+    const frame = element("rect", { ...filled("panel"), ...stroked(colour), ...bar });
+    return {
+      width: bar.width + 6,
+      shapes: [frame, element("rect", { ...filled(colour), ...bar, width: bar.width * share })],
+    };
   }
   if (tally) {
     const cells = Array.from({ length: tally.of }, (_, index): Cell => {
@@ -127,8 +130,8 @@ export function paintFacts(
   facts: readonly MachineFact[],
   setting: FactSetting,
   isNew: (fact: MachineFact) => boolean = () => false,
-): { readonly height: number; readonly shapes: readonly Shape[] } {
-  let height = 0;
+): { readonly width: number; readonly height: number; readonly shapes: readonly Shape[] } {
+  let [width, height] = [0, 0];
   const shapes = facts.map((fact) => {
     const glyph = glyphOf(fact, setting);
     const words = wordsOf(fact, setting.at);
@@ -139,6 +142,7 @@ export function paintFacts(
       ...filled(fact.tone ?? (isNew(fact) ? "ink" : "soft")),
       ...(isNew(fact) ? { "font-weight": 600 } : {}),
     };
+    width = Math.max(width, glyph.width, ...lines.map((line) => x + textWidth(line, measuredSize)));
     const top = height;
     height += lines.length * lineHeight;
     return element(
@@ -154,5 +158,5 @@ export function paintFacts(
       ),
     );
   });
-  return { height, shapes };
+  return { width: Math.min(width, setting.width), height, shapes };
 }

@@ -25,21 +25,27 @@ interface Seat {
 function seatsFor(count: number): readonly Seat[] {
   const [pairs, top] = [Math.floor(count / 2), count % 2];
   const sines = Array.from({ length: pairs }, (_, pair) => Math.sin((Math.PI * (2 * pair + 1 + top)) / count));
-  const right = sines.map((sine, pair) => ({ side: 1, row: pair + top, reach: sine / Math.max(...sines) }));
+  const right = sines.map((sine, pair) => ({
+    side: 1,
+    row: pair + top,
+    reach: 0.2 + (0.8 * sine) / Math.max(...sines),
+  }));
   const left = right.map((seat) => ({ ...seat, side: -1 })).toReversed();
   return [top ? { side: 0, row: 0, reach: 0 } : left.pop()!, ...right, ...left];
 }
 
-/** The height of each machine's lines at their longest, so that nothing moves during playback. */
-function heightsOf(model: NarratedModel, width: number): readonly number[] {
+/** The size of each machine's lines at their largest, so that nothing moves during playback. */
+function measureNotes(model: NarratedModel, width: number): { widest: number; heights: readonly number[] } {
   const { names, changes, facts } = model.narration;
-  const heights = facts.map(
-    (fact) => paintFacts([fact], { model, at: fact.timer?.setAt ?? 0, colour: "ink", width }).height,
-  );
-  const heightOf = (lines: readonly number[]): number => lines.reduce((sum, line) => sum + heights[line]!, 0);
-  return names.map((_, lane) =>
-    Math.max(0, ...changes.map(([, owner, lines]) => (owner === lane ? heightOf(lines) : 0))),
-  );
+  const sizes = facts.map((fact) => paintFacts([fact], { model, at: fact.timer?.setAt ?? 0, colour: "ink", width }));
+  const heightOf = (lines: readonly number[]): number => lines.reduce((sum, line) => sum + sizes[line]!.height, 0);
+  return {
+    // Rounded up, so that a changed run with slightly longer words has the same layout.
+    widest: Math.min(width, 36 * Math.ceil(Math.max(100, ...sizes.map((size) => size.width)) / 36)),
+    heights: names.map((_, lane) =>
+      Math.max(0, ...changes.map(([, owner, lines]) => (owner === lane ? heightOf(lines) : 0))),
+    ),
+  };
 }
 
 const widthOf = (name: string): number => Math.min(130, Math.max(44, textWidth(name, 13, true) + 20));
@@ -68,7 +74,7 @@ function layOutNarrow(model: NarratedModel): NarratedLayout {
     boxAt(names[lane]!, width / 2 + side * reach * (width / 2 - 12 - widthOf(names[lane]!) / 2), top + row * pitch),
   );
   const notesTop = 2 * top + (rows - 1) * pitch + 6 + lineHeight;
-  const notesPitch = Math.max(...heightsOf(model, notesWidth)) + lineHeight + 4;
+  const notesPitch = Math.max(...measureNotes(model, notesWidth).heights) + lineHeight + 4;
   const notes = names.map((_, lane) => ({
     x: 8 + (lane % 2) * (notesWidth + 8),
     y: notesTop + Math.floor(lane / 2) * notesPitch,
@@ -80,24 +86,24 @@ export function layOutNarrated(model: NarratedModel, isNarrow: boolean): Narrate
   if (isNarrow) return layOutNarrow(model);
   const { names } = model.narration;
   const rows = Math.ceil(names.length / 2);
-  // Up to four machines have their lines above and below them, which leaves longer links.
-  const isSmall = rows <= 2;
+  // Up to three machines have their lines below them, which leaves longer links.
+  const isSmall = names.length <= 3;
   const [width, notesWidth] = [880, isSmall ? 250 : 216];
-  const heights = heightsOf(model, notesWidth);
+  const { heights, widest } = measureNotes(model, notesWidth);
   const tallest = Math.max(4 * lineHeight, ...heights);
-  const top = names.length === 4 ? tallest + 38 : Math.max(tallest - 20, tallest / 2 + 8);
+  const top = Math.max(tallest - 20, tallest / 2 + 8);
   const bottom = isSmall ? tallest + 40 : tallest / 2 + 10;
   const pitch = Math.max(isSmall ? 130 : tallest + 10, (356 - top - bottom) / Math.max(1, rows - 1));
   const seats = seatsFor(names.length);
   const boxes = seats.map(({ side, row, reach }, lane) => {
-    const furthest = isSmall ? 230 : width / 2 - 22 - notesWidth - widthOf(names[lane]!) / 2;
+    const furthest = isSmall ? 230 : width / 2 - 22 - widest - widthOf(names[lane]!) / 2;
     return boxAt(names[lane]!, width / 2 + side * reach * furthest, top + row * pitch);
   });
-  const notes = seats.map(({ side, row }, lane): Spot => {
+  const notes = seats.map(({ side }, lane): Spot => {
     const [{ x, y, width: boxWidth }, height] = [boxes[lane]!, heights[lane]!];
     if (side === 0) return { x: x + boxWidth / 2 + 24, y: y + 14 - Math.min(height, y + 14) };
-    if (isSmall) return { x: x - 70, y: row === rows - 1 ? y + 35 : y - 33 - height };
-    return { x: side > 0 ? x + boxWidth / 2 + 14 : x - boxWidth / 2 - 10 - notesWidth, y: y - height / 2 };
+    if (isSmall) return { x: x - 70, y: y + 35 };
+    return { x: side > 0 ? x + boxWidth / 2 + 14 : x - boxWidth / 2 - 10 - widest, y: y - height / 2 };
   });
   return { width, height: top + (rows - 1) * pitch + bottom, boxes, notes, notesWidth, isNarrow };
 }

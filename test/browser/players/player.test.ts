@@ -4,6 +4,7 @@ import { writeFileSync } from "node:fs";
 import type { Locator, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { copyOfTheCourse, type CourseFolder } from "../support/course";
+import { withPlainElection } from "../support/plain-election";
 import { cellOf, newContext, open, poll, run, scrollTo, TestServer } from "../support/harness";
 import {
   answerIsInWindow,
@@ -25,7 +26,7 @@ let faults: readonly string[] = [];
 
 useBrowser();
 beforeAll(async () => {
-  course = copyOfTheCourse("committed");
+  course = withPlainElection(copyOfTheCourse("committed"));
   server = new TestServer(course, true);
   await server.start();
 });

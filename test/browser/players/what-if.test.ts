@@ -12,11 +12,12 @@ import { nextStep } from "../../../lib/what-if/by-hand";
 import { schedule } from "../../../solutions/15-raft-log/figure-eight";
 import figureEight from "../../exercises/15-raft-log/figure-eight.checks";
 import { copyOfTheCourse } from "../support/course";
+import { withPlainElection } from "../support/plain-election";
 import { cellOf, open, run, scrollTo, type } from "../support/harness";
 import { chooseFromMenu, clickBeside, standingStill, openMore } from "../support/player-parts";
 import { context, server, useCourse, useNewReader } from "../support/session";
 
-useCourse(() => copyOfTheCourse("committed"), { graded: true });
+useCourse(() => withPlainElection(copyOfTheCourse("committed")), { graded: true });
 useNewReader();
 
 /** Puts a player at the last step that begins no later than a time. */

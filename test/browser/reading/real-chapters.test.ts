@@ -33,10 +33,9 @@ describe("in the chapter on elections", () => {
     await run(page, "player");
     const player = cellOf(page, "player").getByRole("group", { name: /^Player/ });
     const moment = player.getByRole("slider", { name: "Moment" });
-    await moment.waitFor();
+    await touchPlayer(cellOf(page, "player"));
     const at = async (): Promise<number> => Number(await moment.inputValue());
     const beginning = await at();
-    await touchPlayer(cellOf(page, "player"));
     await player.getByRole("button", { name: "Step forward" }).click();
     expect(await at()).toBe(beginning + 1);
     await player.getByRole("button", { name: "Step back" }).click();

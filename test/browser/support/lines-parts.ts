@@ -8,6 +8,7 @@ import ts from "typescript";
 import { expect } from "vitest";
 import type * as Library from "distlab";
 import { chaptersOfTheCourse, copyOfTheCourse, type CourseFolder } from "./course";
+import { withPlainElection } from "./plain-election";
 import { scrollTo } from "./harness";
 import { buttonOf, touchPlayer } from "./player-parts";
 import { protocolName } from "../../../lib/lines/names";
@@ -17,7 +18,7 @@ const library = join(import.meta.dirname, "../../../lib");
 export const [election, commit] = ["14-raft-election", "17-two-and-three-phase-commit"];
 
 export function twoChapters(): CourseFolder {
-  const course = copyOfTheCourse("committed");
+  const course = withPlainElection(copyOfTheCourse("committed"));
   for (const id of chaptersOfTheCourse()) if (id !== election && id !== commit) rmSync(course.notebook(id));
   return course;
 }

@@ -6,9 +6,12 @@ import { poll, scrollTo } from "./harness";
 export const buttonOf = (place: Locator, name: string | RegExp): Locator =>
   place.getByRole("button", { name, exact: true });
 
-/** A player shows most of its controls only after the first touch. This key does nothing else. */
+/** A player shows most of its controls only after the first touch. A narrated one has them among its details. */
 export async function touchPlayer(place: Locator): Promise<void> {
   await place.locator(".dlp").first().press("Shift", { timeout: 90_000 });
+  if ((await place.locator(".dlp").first().getAttribute("data-story")) === null) return;
+  await buttonOf(place, "Show details").first().click();
+  await place.locator(".dlp:not([data-story])").first().focus();
 }
 
 /** Opens the player's menu, unless it is open. @returns the same place */
@@ -44,6 +47,7 @@ export async function chooseFromMenu(place: Locator, verb: string): Promise<stri
 
 /** Clicks beside a node's line, at a height between 0 and 1 of what is in view of the player's drawing. */
 export async function clickBeside(place: Locator, node: string, aside: number, height: number): Promise<void> {
+  if ((await place.locator("[data-narrated]").count()) > 0) await touchPlayer(place);
   const pane = place.locator(".dlp-pane.is-chosen");
   await pane.waitFor();
   await scrollTo(pane);

@@ -6,7 +6,6 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { readMutant } from "../../../app/grade/mutants/read";
 import { copyOfTheCourse, type CourseFolder } from "../../browser/support/course";
 import { cellOf, launch, newContext, open, scrollTo, TestServer } from "../../browser/support/harness";
-import { touchPlayer } from "../../browser/support/player-parts";
 
 const root = join(import.meta.dirname, "../../..");
 let course: CourseFolder;
@@ -53,9 +52,9 @@ test("a run in the player", async () => {
   const { page } = await open(context, server, "14-raft-election");
   const player = page.locator(".cells .player-output").first();
   await scrollTo(player);
-  await touchPlayer(player);
   await player.locator(".dlp").press("End");
-  await player.getByRole("button", { name: /^What if/ }).waitFor();
+  for (const key of ["ArrowLeft", "ArrowLeft"]) await page.keyboard.press(key);
+  await player.locator(".dlp").blur();
   await page.locator('[data-kernel="idle"]').waitFor();
   await take(page, "player.png", player);
 });

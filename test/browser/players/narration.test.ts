@@ -1,0 +1,177 @@
+/**
+ * Walks through each chapter's narrated run, and does its thing to try. With DISTLAB_STOPS set to a folder, it saves a
+ * screenshot of each stop there.
+ */
+// @module-tag release
+import { join } from "node:path";
+import type { Browser, BrowserContextOptions, Locator } from "playwright-core";
+import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
+import { stories, type StoryChange } from "../../notebooks/narration/chapters";
+import { sampledIf } from "../../support/sample";
+import { copyOfTheCourse, type CourseFolder } from "../support/course";
+import { cellOf, launch, newContext, open, poll, run, scrollTo, TestServer, textOf, type } from "../support/harness";
+import { buttonOf, chooseFromMenu, isInWindow, momentOf, standingStill } from "../support/player-parts";
+
+const election = "14-raft-election";
+let course: CourseFolder;
+let server: TestServer;
+let browser: Browser;
+let faults: readonly string[] = [];
+
+beforeAll(async () => {
+  course = copyOfTheCourse(
+    "committed",
+    stories.map(({ chapter }) => chapter),
+  );
+  server = new TestServer(course);
+  [browser] = await Promise.all([launch(), server.start()]);
+});
+afterEach(async () => {
+  await Promise.all(browser.contexts().map((context) => context.close()));
+  expect(faults).toEqual([]);
+});
+afterAll(async () => {
+  await browser?.close();
+  await server?.close();
+  course?.remove();
+});
+
+async function playerIn(chapter: string, cell: string, options: BrowserContextOptions): Promise<Locator> {
+  const opened = await open(
+    await newContext(browser, server, { viewport: { width: 1280, height: 720 }, ...options }),
+    server,
+    chapter,
+  );
+  ({ faults } = opened);
+  opened.page.setDefaultTimeout(15_000);
+  await scrollTo(cellOf(opened.page, cell).locator(".outputs"));
+  const player = cellOf(opened.page, cell).locator(".player-output:has([data-narrated])").last();
+  await player.locator(".dln-sentence").waitFor();
+  await scrollTo(player);
+  return player;
+}
+
+const sentenceOf = (player: Locator): Promise<string> => player.locator(".dln-sentence").innerText();
+const placeOf = (player: Locator): Promise<string> => player.locator(".dln-place").innerText();
+const press = (player: Locator, key: string): Promise<void> => player.locator(".dlp").press(key);
+
+async function save(player: Locator, chapter: string, name: string): Promise<void> {
+  const folder = process.env["DISTLAB_STOPS"];
+  if (folder) await player.screenshot({ path: join(folder, chapter.slice(0, 2), `${name}.png`) });
+}
+
+async function next(player: Locator): Promise<boolean> {
+  const button = player.locator(".dln-next");
+  if ((await button.getAttribute("aria-disabled")) === "true") return false;
+  await button.click();
+  return true;
+}
+
+async function make(player: Locator, { stop, click, choose }: StoryChange): Promise<void> {
+  if (stop)
+    while (!stop.test(await sentenceOf(player))) expect(await next(player), `a stop that says ${stop}`).toBe(true);
+  if ((await player.locator(".dlm").count()) === 0) await clickInDiagram(player, click);
+  else {
+    const names = await player.locator(".dlm button").allTextContents();
+    expect(names).toContainEqual(expect.stringMatching(click));
+    const target = buttonOf(player.locator(".dlm"), click).first();
+    // A message's words may cover the spot of a link's button.
+    await (names.find((name) => click.test(name))!.startsWith("Link between") ? target.press("Enter") : target.click());
+  }
+  await chooseFromMenu(player, choose);
+}
+
+/** Clicks a node's line at the current moment, or else the last visible label of a message. */
+async function clickInDiagram(player: Locator, name: RegExp): Promise<void> {
+  const nodes = player.locator(".dlp-head [font-weight]");
+  const lane = (await nodes.allTextContents()).findIndex((node) => name.test(`${node}:`));
+  const target = lane < 0 ? player.locator(".dlp-main .halo text:visible", { hasText: name }).last() : nodes.nth(lane);
+  const { x, width } = (await target.boundingBox())!;
+  const { y, height } = (await (lane < 0 ? target : player.locator("path.dlp-line")).boundingBox())!;
+  await player.page().mouse.click(x + width / 2, y + height / 2);
+}
+
+for (const { chapter, cell, solution } of stories) {
+  test(
+    `${chapter}: the stops fit 1280 × 720, and the thing to try can be done`,
+    { ...sampledIf(chapter === election), timeout: 120_000 },
+    async () => {
+      const player = await playerIn(chapter, cell, standingStill);
+      const heights: number[] = [];
+      do {
+        heights.push((await player.boundingBox())!.height);
+        await save(player, chapter, String(heights.length).padStart(2, "0"));
+      } while (await next(player));
+      expect(await placeOf(player)).toContain(`${heights.length} of ${heights.length}`);
+      expect([new Set(heights).size, await isInWindow(player)], `heights: ${heights}`).toEqual([1, true]);
+      expect(await player.locator(".dln-try").innerText()).toMatch(/^Try it: /);
+      await player.evaluate(`(() => {
+      const output = document.activeElement.closest(".outputs");
+      new ResizeObserver(() => (window.lowest = Math.min(window.lowest ?? Infinity, output.offsetHeight))).observe(output);
+    })()`);
+      expect(solution.length).toBeLessThanOrEqual(5);
+      if (solution[0]!.stop) await press(player, "Home");
+      for (const change of solution) await make(player, change);
+      await press(player, "End");
+      await save(player, chapter, "tried");
+      expect(await player.locator(".dln-try").innerText(), await sentenceOf(player)).toMatch(/^✓ You did it/);
+      // The first change runs the cell again, and the player stays meanwhile.
+      expect(await player.page().evaluate<number>("lowest")).toBeGreaterThan(0.8 * heights[0]!);
+    },
+  );
+}
+
+test("on a phone, with motion: taps, keys and a clicker move by stops, and a cut link is told and undone", async () => {
+  const player = await playerIn(election, "player", { viewport: { width: 390, height: 844 }, hasTouch: true });
+  const clicker = (detail: number) =>
+    player
+      .locator(".player-host")
+      .evaluate(
+        (host, by) => host.dispatchEvent(new CustomEvent("distlab-stop", { detail: by, cancelable: true })),
+        detail,
+      );
+  expect(await clicker(-1)).toBe(true);
+  await buttonOf(player, "Next").tap();
+  await poll(() => placeOf(player)).toMatch(/^2 of 9/);
+  await save(player, "on a phone", "stop");
+  expect(await player.ariaSnapshot()).toMatch(/A: candidate for term 1; timer: \d+ ms are up; 1 vote, needs 3/);
+  expect(await clicker(1)).toBe(false);
+  await poll(() => placeOf(player)).toMatch(/^3 of 9/);
+  await press(player, "ArrowRight");
+  await poll(() => placeOf(player)).toMatch(/^4 of 9/);
+  const { x, y, width, height } = (await buttonOf(player, "Link between A and B").boundingBox())!;
+  await press(player, "Home");
+  await player.page().touchscreen.tap(x + width / 2, y + height / 2);
+  await chooseFromMenu(player, "is cut");
+  await poll(() => sentenceOf(player)).toMatch(/^The network is cut/);
+  await save(player, "on a phone", "cut");
+  await buttonOf(player, "Undo").tap();
+  await poll(() => placeOf(player)).toMatch(/^1 of 9/);
+}, 120_000);
+
+test("the details open at the same moment, and a story can be told on the diagram", async () => {
+  const player = await playerIn(election, "player", standingStill);
+  const page = player.page();
+  await next(player);
+  await buttonOf(player, "Show details").click();
+  expect(await momentOf(player)).toMatch(/timer “election” fires at A$/);
+  await save(player, "on the diagram", "details");
+  await buttonOf(player, "Hide details").click();
+  expect(await placeOf(player)).toMatch(/^2 of 9/);
+  await type(page, "player", (await textOf(page, "player")).replace("narrator:", 'picture: "diagram", narrator:'));
+  await run(page, "player");
+  await player.locator("[data-story] .dlp-main").waitFor();
+  await make(player, { stop: /now leads/, click: /^A:/, choose: "crashes" });
+  expect(await sentenceOf(player)).toMatch(/^The leader A crashes/);
+  await press(player, "ArrowLeft");
+  await save(player, "on the diagram", "diagram");
+  expect(await player.locator(".dln-named > circle").count()).toBeGreaterThan(0);
+}, 120_000);
+
+test("on a wall, the story fits above the presenter's bar", async () => {
+  const player = await playerIn(election, "player", standingStill);
+  await player.page().goto(`${server.origin}/${election}.html?present#cell-player`);
+  await press(player, "ArrowRight");
+  await save(player, "on a wall", "wall");
+  expect([await placeOf(player), await isInWindow(player)]).toEqual([expect.stringMatching(/^2 of 9/), true]);
+}, 120_000);

@@ -35,39 +35,6 @@ const said = (tried: { readonly sent: readonly { readonly to: string; readonly m
     .map(({ to, message }) => `${(message as { kind: string }).kind} ${(message as { order: string }).order} to ${to}`)
     .toSorted();
 
-/** Calls a rule with a state as a node has it after it has saved it: what is in it is frozen. */
-function callAfterSave(
-  answer: grading.Answer,
-  rule: Rule,
-  state: OutboxProducer | OutboxConsumer,
-  order: string,
-): void {
-  const out = grading.code(() => ({ save: () => undefined, send: () => undefined }), null);
-  const faultWith = (fields: readonly string[]): string | undefined => {
-    const saved = grading.code(
-      ([given, frozen]: readonly [{ readonly [field: string]: Data }, readonly string[]]) => {
-        for (const field of frozen) Object.freeze(given[field]);
-        return given;
-      },
-      [state, fields],
-    );
-    try {
-      answer.call(rule, saved, order, out);
-      return undefined;
-    } catch (error) {
-      if (error instanceof grading.AnswerError && error.fault === "threw") return error.message;
-      throw error;
-    }
-  };
-  const fault = faultWith(Object.keys(state));
-  if (fault === undefined) return;
-  const changed = faultWith([]) === undefined ? Object.keys(state).find((field) => faultWith([field])) : undefined;
-  throw new grading.Wrong({
-    message: changed === undefined ? fault : `${rule} tries to change state.${changed}, which was saved: ${fault}`,
-    calls: grading.numberedSteps([`${rule}(${grading.codeText(state)}, "${order}", out)   ✗ fails`]),
-  });
-}
-
 const names = ["order-1", "order-2", "order-10", "order-11"];
 
 type Rule = "confirmed" | "consume" | "place";
@@ -292,21 +259,9 @@ export default grading.exercise({
           ? `the outbox has ${known.join(", ") || "nothing"}, and ${order} is ${rule === "place" ? "placed" : "confirmed"}`
           : `the warehouse knows ${known.join(", ") || "no order"}, and ${order} arrives`,
     }),
-    grading.example({
-      name: "saved lists and records are replaced, not changed",
-      points: 1,
-      hint: "What was saved is frozen. What does the task say about changing it?",
-      run(answer) {
-        const placed = grading.attempt(rulesOf(answer).place, shop([], []), (given) => ["order-1", given]);
-        grading.expectTrue(placed.saved.length > 0, "`place` saves nothing");
-        callAfterSave(answer, "place", shop(["order-1"], ["order-1"]), "order-2");
-        callAfterSave(answer, "confirmed", shop(["order-1"], ["order-1"]), "order-1");
-        callAfterSave(answer, "consume", warehouse("order-1"), "order-2");
-      },
-    }),
     grading.exhaustive({
       name: "in every run with a crash, no order is lost, invented or packed twice",
-      points: 2,
+      points: 3,
       hint: "At the moment of the crash, what has each side saved, and which messages are on their way?",
       explore: (answer) => ({
         protocol: shopWith(answer, 2),

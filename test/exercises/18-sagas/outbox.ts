@@ -16,8 +16,6 @@
  *   `consumer.parcels += 1`. `consumer.seen` is a record such as `{ "order-1": true }`. Send a confirmation to
  *   "producer" every time: `{ kind: "OrderHeard", order }`.
  *
- * What you have saved is frozen: replace lists and records instead of changing them.
- *
  * Try it: `npx distlab check 18-sagas/outbox`, or the Check button on the page.
  */
 import type { OutboxConsumer, OutboxRulesOut, OutboxProducer } from "distlab";

@@ -97,7 +97,7 @@ export default grading.lab({
       hints: [
         "A client has one command open at a time, and numbers its commands. What is the least that the server must remember about each client?",
         "A retry must get the same answer as the first request. A request that is older than the client's latest needs no answer at all.",
-        "Keep a table from each client to its latest seq and result. Apply a command only if its seq is higher. Save the data and the table in one out.save, and reply afterwards. Saved data is frozen, so copy it in start.",
+        "Keep a table from each client to its latest seq and result. Apply a command only if its seq is higher. Save the data and the table in one out.save, and reply afterwards.",
       ],
       checks: [oneClient],
       ...judged(1, 8, "each command takes effect exactly once, through retries and crashes", {

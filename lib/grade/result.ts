@@ -39,6 +39,8 @@ export interface Harm {
   readonly mark?: { readonly line: number; readonly text: string };
   /** The chapter's figure at the end of the story, as text. */
   readonly figure?: string;
+  /** The same figure as a picture, by MIME type. */
+  readonly figureBundle?: MimeBundle;
   /** The narrated player and the diagram, by MIME type. */
   readonly bundle?: MimeBundle;
 }

@@ -29,7 +29,7 @@ const client = (name: string, servers: readonly string[]): Protocol<{ serial: nu
     out.send(out.choose(servers), { kind: "ClientRequest", serial: state.serial, operation: operation as Data });
     out.setTimer("ask", [1, 1]);
   },
-  view: () => ({ role: "client", fields: {} }),
+  view: () => ({ fields: {} }),
 });
 
 /** How many elections or heartbeats a majority gets for one answer. */

@@ -133,7 +133,7 @@ async function checkAll(ids: readonly string[], flags: Flags, context: Context):
     const jsonResults = exercises.map((exercise) => ({
       ...exercise,
       checks: exercise.checks.map(withoutPictures),
-      harm: exercise.harm && { ...exercise.harm, bundle: undefined },
+      harm: exercise.harm && { ...exercise.harm, bundle: undefined, figureBundle: undefined },
     }));
     context.out.line(JSON.stringify({ score, maxScore, exercises: jsonResults }, null, 2));
   } else if (ids.length === 0)

@@ -8,11 +8,12 @@ import type { RunMoment } from "../../trace/moments";
 import type { Harm } from "../result";
 import type { StoryRecord } from "./story";
 
-export function drawStory(record: StoryRecord, { mark, sentence }: Harm): Pick<Harm, "figure" | "bundle"> {
+export function drawStory(record: StoryRecord, { mark, sentence }: Harm): Pick<Harm, "figure" | "figureBundle" | "bundle"> {
   const { sentences, moves, figures = [], system } = record;
   const firstFigure = figures.find(Boolean);
-  const text = firstFigure && { figure: String(figures.at(-1)).trimEnd() };
-  if (system === undefined || moves.length === 0) return { ...text };
+  const lastFigure = figures.at(-1);
+  const ending = lastFigure && { figure: String(lastFigure).trimEnd(), figureBundle: lastFigure.toMimeBundle() };
+  if (system === undefined || moves.length === 0) return { ...ending };
   const run = playSchedule(system(), { moves });
   const { events } = run.trace;
   // Sentences without a move between them share a stop.
@@ -33,7 +34,7 @@ export function drawStory(record: StoryRecord, { mark, sentence }: Harm): Pick<H
   };
   const narrated = { ...drawing, ...figure, stops };
   return {
-    ...text,
+    ...ending,
     bundle: { [playerMimeType]: playerModel(run, narrated), ...spaceTime(run, drawing).toMimeBundle() },
   };
 }

@@ -17,6 +17,21 @@ test("solutions and wrong answers are judged alike in a tab and in the terminal"
   }
 });
 
+test("a tab tells the story of a wrong answer, which may import its chapter's helper", async () => {
+  const source = `import { compareBallots } from "distlab";
+export const proposal = (p) => p.promises.filter((one) => compareBallots(one.ballot, p.ballot) === 0).length < 2 ? null : { value: p.own };`;
+  const given = JSON.stringify({ root: "/course", id: "13-paxos/proposer", source, types: false });
+  const kernel = await openTab();
+  try {
+    const { outputs } = await kernel.execute(`import { grading } from "distlab";
+const { harm } = await grading.checkFile(${given});
+console.log(harm?.sentence, harm?.mark?.text, Object.keys(harm?.bundle ?? {}));`);
+    expect(JSON.stringify(outputs)).toMatch(/sold twice.*The rule proposes.*distlab\.player/);
+  } finally {
+    await kernel.shutdown();
+  }
+});
+
 const drawing = `
 import { createRandom, latency, logNormalTail, outagesInAYear, sampler } from "distlab";
 const kinds = [latency.exponential(10), latency.normal(10, 2), latency.logNormal(10, 1), latency.pareto(10, 2)];

@@ -14,9 +14,11 @@ import { sampledIf } from "../../support/sample";
 
 const { grading } = distlab;
 const root = join(import.meta.dirname, "../../..");
+// Loading every exercise would take seconds, so the text is searched first.
 const ids = grading
   .exerciseIds(root)
-  .filter((id) => /\bharm[:,]/.test(readFileSync(grading.exerciseFiles(root, id).checks, "utf8")));
+  .filter((id) => /\bharm[:,]/.test(readFileSync(grading.exerciseFiles(root, id).checks, "utf8")))
+.filter((id) => grading.loadExercise(root, id).harm !== undefined);
 
 const codeOf = (source: string): string =>
   transformSync(source, { loader: "ts", format: "cjs", minifyWhitespace: true }).code;

@@ -99,7 +99,7 @@ export function HarmStory({
   chapter,
   cellId,
 }: CellContext & { readonly harm: NonNullable<ExerciseResult["harm"]> }): JSX.Element {
-  const { sentence, lines, mark, figure, bundle } = harm;
+  const { sentence, lines, mark, figureBundle, bundle } = harm;
   return (
     <div class="harm" role="group" aria-label={harmTitle}>
       <p class="kicker">{harmTitle}</p>
@@ -111,11 +111,9 @@ export function HarmStory({
           </li>
         ))}
       </ol>
-      {bundle ? (
-        <Drawing bundle={bundle} chapter={chapter} cellId={cellId} />
-      ) : (
-        figure && <pre tabIndex={0}>{figure}</pre>
-      )}
+      {bundle && <Drawing bundle={bundle} chapter={chapter} cellId={cellId} />}
+      {figureBundle && <p class="kicker">At the end</p>}
+      {figureBundle && <Drawing bundle={figureBundle} chapter={chapter} cellId={cellId} />}
     </div>
   );
 }

@@ -4,16 +4,16 @@ import { playerModel } from "../../draw/player/whole-model";
 import { spaceTime } from "../../draw/space-time";
 import { playSchedule } from "../../seeds/replay-cell";
 import { nodeOf } from "../../seeds/schedule";
-import type { RunMoment } from "../../trace/moments";
 import type { Harm } from "../result";
 import type { StoryRecord } from "./story";
 
-export function drawStory(record: StoryRecord, { mark, sentence }: Harm): Pick<Harm, "figure" | "figureBundle" | "bundle"> {
-  const { sentences, moves, figures = [], system } = record;
-  const firstFigure = figures.find(Boolean);
-  const lastFigure = figures.at(-1);
-  const ending = lastFigure && { figure: String(lastFigure).trimEnd(), figureBundle: lastFigure.toMimeBundle() };
-  if (system === undefined || moves.length === 0) return { ...ending };
+export function drawEnding(record: StoryRecord): Pick<Harm, "figure" | "figureBundle"> {
+  const figure = record.figure?.();
+  return figure ? { figure: String(figure).trimEnd(), figureBundle: figure.toMimeBundle() } : {};
+}
+
+export function drawStory({ sentences, moves, system }: StoryRecord, { mark, sentence }: Harm): Pick<Harm, "bundle"> {
+  if (system === undefined || moves.length === 0) return {};
   const run = playSchedule(system(), { moves });
   const { events } = run.trace;
   // Sentences without a move between them share a stop.
@@ -29,12 +29,6 @@ export function drawStory(record: StoryRecord, { mark, sentence }: Harm): Pick<H
     ...events.flatMap((event) => (event.kind === "send" ? [event.node, event.to] : [])),
   ]);
   const drawing = { nodes: run.trace.nodes.filter((node) => involved.has(node)), maxEvents: events.length };
-  const figure = firstFigure && {
-    figure: ({ at }: RunMoment) => figures.slice(0, at + 1).findLast(Boolean) ?? firstFigure,
-  };
-  const narrated = { ...drawing, ...figure, stops };
-  return {
-    ...ending,
-    bundle: { [playerMimeType]: playerModel(run, narrated), ...spaceTime(run, drawing).toMimeBundle() },
-  };
+  const model = playerModel(run, { ...drawing, stops });
+  return { bundle: { [playerMimeType]: model, ...spaceTime(run, drawing).toMimeBundle() } };
 }

@@ -3,8 +3,8 @@ import type { Exercise } from "../exercise";
 import { withNotation } from "../feedback/notation";
 import type { Answer } from "../realm/answer";
 import type { Harm } from "../result";
-import { drawStory } from "./draw";
-import { emptyRecord, playStory } from "./story";
+import { drawEnding, drawStory } from "./draw";
+import { playStory } from "./story";
 import type { StoryRecord } from "./story";
 import { turningPointOf } from "./turning-point";
 
@@ -45,9 +45,7 @@ export function findHarm(
     const point = rankOf(record) === 0 ? tryTo(() => turningPointOf(script, answer, options)) : undefined;
     const mark = point && { ...point, line: Math.min(point.line, lines.length - 1) };
     const harm = { ...record.ending!, lines, ...(mark && { mark }) };
-    const illustrated = tryTo(() => playStory(script, answer, { ...emptyRecord(), figures: [] }));
-    const isSame = illustrated?.ending?.sentence === harm.sentence && compareStories(illustrated, record) === 0;
-    return { ...harm, ...tryTo(() => drawStory(isSame ? illustrated : record, harm)) };
+    return { ...harm, ...tryTo(() => drawEnding(record)), ...tryTo(() => drawStory(record, harm)) };
   };
   // All of this shares one fresh budget of steps.
   return tryTo(() => withNotation(notation, () => (answer.inOneCheck ? answer.inOneCheck(tell) : tell())));

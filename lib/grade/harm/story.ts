@@ -34,8 +34,8 @@ export interface StoryRecord {
   /** Each sentence, with the number of the last move before it. */
   readonly sentences: { readonly text: string; readonly move: number }[];
   readonly moves: Move[];
-  /** The figure after each move, from move 0. Missing if no figures are wanted. */
-  readonly figures?: Figure[];
+  /** Draws the state that the story has reached. */
+  figure?: () => Figure;
   /** The system on which `moves` can be played again. */
   system?: () => SimulateOptions;
   ending?: Pick<Harm, "kind" | "sentence">;
@@ -55,7 +55,6 @@ export class Story {
   readonly #sent: SentMessage[] = [];
   readonly #lastStates = new Map<NodeId, unknown>();
   #replayer: ScheduleReplayer | undefined;
-  #figure: (() => Figure) | undefined;
 
   constructor(record: StoryRecord) {
     this.#record = record;
@@ -70,7 +69,6 @@ export class Story {
   /** Says what has happened since the last sentence. The player stops here. */
   say(text: string): void {
     this.#record.sentences.push({ text, move: this.now });
-    this.#takeFigure();
   }
 
   /** Ends the story with a broken promise. */
@@ -83,10 +81,9 @@ export class Story {
     return this.#end("no answer", sentence);
   }
 
-  /** Sets the figure that follows the story. The terminal shows its last state. */
+  /** Sets the figure that is drawn at the end of the story. */
   draw(figure: () => Figure): void {
-    this.#figure = figure;
-    this.#takeFigure();
+    this.#record.figure = figure;
   }
 
   /** In a story that calls the answer itself instead of starting a protocol: draws a message with this label. */
@@ -95,7 +92,6 @@ export class Story {
     this.#checkLength();
     this.#sketch.add(from, to, label, lost);
     this.#record.system = () => this.#sketch.system();
-    this.#takeFigure();
   }
 
   /** Starts the nodes and clients, as `simulate` would. From then on, only the story's moves happen. */
@@ -191,15 +187,10 @@ export class Story {
     const { inFlight, world, wrong } = this.#run;
     for (let sent; (sent = inFlight.withId(this.#sent.length + 1));) this.#sent.push(sent);
     for (const node of world.nodes) if (this.isUp(node)) this.#lastStates.set(node, world.state(node));
-    this.#takeFigure();
     if (wrong === undefined) return;
     const [, answersError] = wrong.sentence.split("threw AnswerError: ");
     if (answersError === undefined) throw new Error(wrong.sentence);
     this.#end("error", `${wrong.node} stops, and serves nobody: ${answersError.split("\n")[0]}`);
-  }
-
-  #takeFigure(): void {
-    if (this.#record.figures && this.#figure) this.#record.figures[this.now] = this.#figure();
   }
 
   #end(kind: Harm["kind"], sentence: string): never {

@@ -18,7 +18,7 @@ const root = join(import.meta.dirname, "../../..");
 const ids = grading
   .exerciseIds(root)
   .filter((id) => /\bharm[:,]/.test(readFileSync(grading.exerciseFiles(root, id).checks, "utf8")))
-.filter((id) => grading.loadExercise(root, id).harm !== undefined);
+  .filter((id) => grading.loadExercise(root, id).harm !== undefined);
 
 const codeOf = (source: string): string =>
   transformSync(source, { loader: "ts", format: "cjs", minifyWhitespace: true }).code;

@@ -43,6 +43,24 @@ const programs = {
   "etcd/main": "etcd/main",
 };
 
+/** Builds `distlab update` on its own, so that it can fetch the correction when the rest does not build. */
+export async function buildUpdater() {
+  const { metafile, outputFiles } = await build({
+    write: false,
+    entryPoints: [fromRoot("app/cli/update-main.ts")],
+    outfile: fromRoot("app/dist/updater/main.mjs"),
+    bundle: true,
+    platform: "node",
+    format: "esm",
+    target: "node20.19",
+    banner: { js: requireShim },
+    legalComments: "none",
+    metafile: true,
+    logLevel: "warning",
+  });
+  return { metafiles: [metafile], outputs: outputFiles.map(({ path, contents }) => replaceFile(path, contents)) };
+}
+
 export async function buildApp() {
   const entries = Object.entries(programs).map(([out, source]) => ({ in: fromRoot(`app/${source}.ts`), out }));
   const { metafile, outputFiles } = await build({

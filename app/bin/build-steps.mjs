@@ -34,6 +34,7 @@ export const steps = {
     inputs: ["lib/protocols", "lib/dist/lines"],
   }),
   app: step("build-app.mjs", "buildApp", { inputs: ["package.json", "lib/package.json"] }),
+  updater: step("build-app.mjs", "buildUpdater"),
   page: step("build-page.mjs", "buildPage", {
     after: ["protocols"],
     inputs: [
@@ -67,7 +68,7 @@ export const steps = {
   }),
 };
 
-const cliSteps = ["library", "protocols", "app"];
+const cliSteps = ["library", "protocols", "app", "updater"];
 
 /** Named groups of steps. A step's own name is a target too. */
 export const targets = {

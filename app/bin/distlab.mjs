@@ -1,10 +1,27 @@
 #!/usr/bin/env node
 // The `distlab` executable: installs packages and builds if necessary, then runs the built CLI. This file is not
 // generated, so that npm can link it before anything is built.
+import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
-import { pathToFileURL } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { join } from "node:path";
-import { root, setUp, setUpToServe } from "./setup.mjs";
+
+const self = fileURLToPath(import.meta.url);
+const root = join(self, "../../..");
+const [command, ...args] = process.argv.slice(2);
+
+/** Installs and builds in another process, which prints its own errors. @returns whether the commands then start */
+const canStart = () => spawnSync(process.execPath, [self, "--version"], { stdio: ["ignore", "ignore", 2] }).status === 0;
+
+if (command === "update" && !canStart()) {
+  const updater = join(root, "app/dist/updater/main.mjs");
+  if (!existsSync(updater)) {
+    console.error("distlab: the update could not be built either. In a clone, git pull gets the newest course.");
+    process.exit(1);
+  }
+  console.error("distlab: the course does not start as it is. The update runs without it.");
+  process.exit(spawnSync(process.execPath, [updater, command, ...args], { stdio: "inherit" }).status ?? 1);
+}
 
 // An interrupted update may leave sources that do not build, so the previous build repairs them first.
 const journal = join(root, ".distlab/update/journal.json");
@@ -12,7 +29,7 @@ const repairScript = join(root, "app/dist/course/unfinished-update.js");
 if (existsSync(journal) && existsSync(repairScript))
   await (await import(pathToFileURL(repairScript).href)).repair(root);
 
-const [command, ...args] = process.argv.slice(2);
+const { setUp, setUpToServe } = await import("./setup.mjs");
 
 /** The target of build-steps.mjs that the command needs. Most need neither the page nor the browser kernel ("tab"). */
 function requiredBuildTarget() {

@@ -116,7 +116,7 @@ export function withAddresses(lock, registry) {
 }
 
 /** The flags override those of an enclosing npm command, which may be a dry run, global, or omit dev packages. */
-const cleanInstallArgs = "ci --include=dev --no-dry-run --no-global";
+const installFlags = "--include=dev --no-dry-run --no-global";
 
 /** The temporary lock file with tarball URLs. npm prefers it to package-lock.json. It exists only while npm runs. */
 const shrinkwrapPath = fromRoot("npm-shrinkwrap.json");
@@ -132,7 +132,7 @@ function installFromTarballUrls(env) {
   const lock = JSON.parse(readFileSync(fromRoot("package-lock.json"), "utf8"));
   writeFileSync(shrinkwrapPath, JSON.stringify({ madeBy: "distlab", ...withAddresses(lock, registry) }));
   try {
-    const { status, signal } = spawnSync(`npm ${cleanInstallArgs} --fetch-retries=0`, {
+    const { status, signal } = spawnSync(`npm ci ${installFlags} --fetch-retries=0`, {
       ...spawnOptions,
       stdio: ["ignore", 2, "ignore"],
     });
@@ -142,6 +142,19 @@ function installFromTarballUrls(env) {
   }
 }
 
+/** Whether the lock file has the packages of package.json. After an update, it lacks those that the user has added. */
+function isLockFileComplete() {
+  const { packages = {} } = JSON.parse(readFileSync(fromRoot("package-lock.json"), "utf8"));
+  const folders = Object.keys(packages).filter((path) => !path.includes("node_modules/"));
+  return folders.every((folder) => {
+    const path = join(root, folder, "package.json");
+    const manifest = existsSync(path) ? JSON.parse(readFileSync(path, "utf8")) : {};
+    return ["dependencies", "devDependencies", "optionalDependencies"].every((kind) =>
+      Object.entries(manifest[kind] ?? {}).every(([name, version]) => packages[folder][kind]?.[name] === version),
+    );
+  });
+}
+
 function install() {
   console.error("distlab: installing packages (once) …");
   // Remove the shrinkwrap file of an interrupted installation.
@@ -149,7 +162,8 @@ function install() {
     rmSync(shrinkwrapPath);
   // Stops prepare.mjs from building: the build runs afterwards, where its output is visible.
   const env = { ...npmEnvironment(), DISTLAB_SETS_UP: "1" };
-  if (!installFromTarballUrls(env)) runOrExit(`npm ${cleanInstallArgs}`, [], "The installation", true, env);
+  if (!isLockFileComplete()) runOrExit(`npm install ${installFlags}`, [], "The installation", true, env);
+  else if (!installFromTarballUrls(env)) runOrExit(`npm ci ${installFlags}`, [], "The installation", true, env);
 }
 
 /** Installs missing devDependencies, such as those that an update has added. */

@@ -5,6 +5,7 @@
 import { accessSync, constants, existsSync, readdirSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import { basename, dirname, join, resolve, sep } from "node:path";
+import { contentsOfFolder } from "./empty-folder";
 import { courseRoot } from "./paths";
 import { isSamePath } from "./same-path";
 
@@ -66,7 +67,8 @@ export function findCourseFolders(options: FolderSearchOptions = {}): CourseFold
   const existingFolder = selfAndAncestors(cwd).find(
     (folder) => isLearnerFolder(folder) || installedCourse(folder) !== undefined,
   );
-  return { course, learner: existingFolder ?? (isEmpty(cwd) ? resolve(cwd) : join(home, "distlab")) };
+  const inHome = join(home, "distlab");
+  return { course, learner: existingFolder ?? (isFreshStart(cwd, inHome) ? resolve(cwd) : inHome) };
 }
 
 /** The default working directory of cells: the learner's folder if it exists, or else the course's. */
@@ -121,9 +123,10 @@ export function isWritable(path: string): boolean {
   }
 }
 
-function isEmpty(folder: string): boolean {
+/** Whether a folder is empty. One with hidden files does not take the place of work that is in the home folder. */
+function isFreshStart(folder: string, inHome: string): boolean {
   try {
-    return readdirSync(folder).length === 0;
+    return readdirSync(folder).length === 0 || (contentsOfFolder(folder).length === 0 && !isLearnerFolder(inHome));
   } catch {
     return false;
   }

@@ -13,9 +13,16 @@ const execFileAsync = promisify(execFile);
 
 interface GitOptions {
   /** The text for git's standard input. */
-  readonly input?: string;
+  readonly input?: string | Buffer;
   /** The path of an index to use instead of the checkout's. */
   readonly index?: string;
+}
+
+/** A file in a commit. The mode of a removed file is "000000". */
+export interface TreeEntry {
+  readonly path: string;
+  readonly mode: string;
+  readonly id: string;
 }
 
 export class Checkout {
@@ -24,9 +31,9 @@ export class Checkout {
     private readonly options: GitOptions = {},
   ) {}
 
-  /** The same checkout, whose commands get these options. */
+  /** The same checkout, whose commands get these options too. */
   with(options: GitOptions): Checkout {
-    return new Checkout(this.folder, options);
+    return new Checkout(this.folder, { ...this.options, ...options });
   }
 
   /**
@@ -49,7 +56,7 @@ export class Checkout {
       return (await running).stdout;
     } catch (error) {
       const { code, stderr } = error as { readonly code?: unknown; readonly stderr?: Buffer };
-      if (code === "ENOENT") throw new GitError("git is not installed");
+      if (code === "ENOENT") throw new GitError("git is not installed, or not on the PATH");
       throw new GitError(stderr?.toString().trim() || String(error));
     }
   }
@@ -70,18 +77,12 @@ export class Checkout {
     return this.run(...args).catch(() => null);
   }
 
-  /** The paths of the files that differ between two commits. */
-  async changedPaths(from: string, to: string): Promise<readonly string[]> {
-    return (await this.run("diff-tree", "-r", "--name-only", "--no-renames", "-z", from, to))
-      .split("\0")
-      .filter(Boolean);
-  }
-
-  /** The paths of the files that are new or changed since the last commit. Deleted files are left out. */
-  async uncommittedPaths(): Promise<readonly string[]> {
-    const options = ["--porcelain", "--no-renames", "--untracked-files=all", "-z"];
-    const entries = (await this.run("--no-optional-locks", "status", ...options)).split("\0");
-    return entries.flatMap((entry) => (/^[^D]{2} /.test(entry) ? entry.slice(3) : []));
+  /** The files that differ between two commits, as the second has them. */
+  async changedEntries(from: string, to: string): Promise<readonly TreeEntry[]> {
+    const changes = await this.run("diff-tree", "-r", "--no-renames", "-z", from, to);
+    // Each change is ":oldMode newMode oldId newId status", and then the path.
+    const matches = [...changes.matchAll(/:\d+ (\d+) \w+ (\w+) \w+\0([^\0]+)/g)];
+    return matches.map(([, mode = "", id = "", path = ""]) => ({ path, mode, id }));
   }
 
   /** A file's content at a commit; null if the commit has no such file. */

@@ -94,7 +94,7 @@ function mergeCell(
 }
 
 /** The index in `into` for a cell of `order`: after its nearest predecessor that `into` contains. */
-function insertionIndex(into: readonly string[], order: readonly string[], id: string): number {
+export function insertionIndex(into: readonly string[], order: readonly string[], id: string): number {
   for (let index = order.indexOf(id) - 1; index >= 0; index -= 1) {
     const predecessorIndex = into.indexOf(order[index]!);
     if (predecessorIndex >= 0) return predecessorIndex + 1;

@@ -7,7 +7,8 @@ import { basename, dirname, join, relative, sep } from "node:path";
 import { ChapterCopies } from "../work/disk/chapter-copies";
 import { errorCode, makeFolder } from "../work/disk/files";
 import type { CourseFolders } from "../course/folders";
-import { forbidden, fileErrorToHttp, notFound } from "./errors";
+import { forbidden, fileErrorToHttp, notFound, restartNeeded } from "./errors";
+import { watchForNewerCourse } from "./newer-course";
 
 /** The access allowed in each top-level folder. The server treats other folders as if they did not exist. */
 const folderAccess: Readonly<Record<string, "read" | "write">> = {
@@ -105,6 +106,7 @@ export class CoursePaths implements CourseFolders {
   readonly learner: string;
   /** Manages the learner's edited copies of chapters. */
   private readonly copies: ChapterCopies;
+  private readonly hasNewerCourse: () => boolean;
 
   /**
    * @param course the course's folder; it must exist
@@ -114,12 +116,14 @@ export class CoursePaths implements CourseFolders {
     this.course = realpathSync.native(course);
     this.learner = realPathOf(learner);
     this.copies = new ChapterCopies(this);
+    this.hasNewerCourse = watchForNewerCourse(this.course);
   }
 
   /**
    * Resolves a requested path to a path on disk. Writes go to the learner's folder. Writing a chapter first creates the
    * learner's copy of it, if there is none.
-   * @throws HttpError 404 for a path that is not served, 403 for a write to a read-only path
+   * @throws HttpError 404 for a path that is not served, 403 for a write to a read-only path, and 423 for a chapter
+   * that only a restarted server may merge
    */
   async resolve(requested: string, access: Access): Promise<CoursePath> {
     const apiPath = requested.replace(/^\//, "").replace(/\/$/, "");
@@ -134,6 +138,7 @@ export class CoursePaths implements CourseFolders {
     const learnerEntry = isSameFolder ? courseEntry : await this.resolveInRoot(this.learner, apiPath, access);
     const chapter = isSameFolder || !learnerEntry.exists ? chapterName(relativePath) : null;
     if (chapter !== null) {
+      if (this.hasNewerCourse() && (await this.copies.isBehind(chapter))) throw restartNeeded();
       const copy = access === "write" ? this.copies.ensureCopy(chapter) : this.copies.refresh(chapter);
       const absolute = await withHttpErrors(apiPath, copy);
       if (absolute !== null) return { apiPath, absolute, exists: true };

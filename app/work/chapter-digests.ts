@@ -1,5 +1,5 @@
 // The merge base of a learner's chapter copy, as digests of its cells. When the course updates the chapter, the digests
-// show which cells the learner has edited or run, without storing the whole chapter twice.
+// show which cells the learner has edited or run, without storing its outputs twice.
 import { readNotebook } from "../notebook/notebook";
 import type { Notebook } from "../notebook/nbformat";
 import type { Json } from "../notebook/json";
@@ -11,7 +11,16 @@ export interface ChapterDigests {
   readonly file: string;
   /** By cell id, the digest of the cell's kind and source. A code cell adds a slash and the digest of its outputs. */
   readonly cells: { readonly [id: string]: string };
+  /** The cells' texts by id, for a merge by lines. Bases of format version 6 and earlier have none. */
+  readonly sources?: { readonly [id: string]: string };
 }
+
+/** The merge base that a version of a chapter gives. */
+export const digestsOf = (file: string, notebook: Notebook, digestOf: (text: string) => string): ChapterDigests => ({
+  file,
+  cells: computeCellDigests(notebook, digestOf),
+  sources: Object.fromEntries(readNotebook(notebook).cells.map(({ id, source }) => [id, source])),
+});
 
 /** A cell's source and output digests. A text cell has no output digest, and an unknown cell has neither. */
 export function digestsOfCell(
@@ -47,8 +56,8 @@ function canonicalJson(value: Json | undefined): string {
 }
 
 /**
- * The ids of a copy's cells that differ from its merge base: `edited` cells were changed, added or deleted, and `ran`
- * cells differ only in their outputs.
+ * The ids of a copy's cells that differ from its merge base: `edited` cells were changed, added, deleted or moved,
+ * and `ran` cells differ only in their outputs.
  */
 export function changedCellsSince(
   base: ChapterDigests,
@@ -59,5 +68,9 @@ export function changedCellsSince(
   const ran = ids.filter(
     (id) => !edited.includes(id) && digestsOfCell(base, id).output !== digestsOfCell(copy, id).output,
   );
-  return { edited, ran };
+  const common = ids.filter((id) => id in base.cells && id in copy.cells);
+  const moved = Object.keys(copy.cells)
+    .filter((id) => id in base.cells)
+    .filter((id, index) => id !== common[index]);
+  return { edited: [...new Set([...edited, ...moved])], ran };
 }

@@ -1,19 +1,23 @@
 // A three-way merge of a learner's chapter copy with the course's newer version. Untouched cells are updated, and the
-// learner's edits and outputs stay. A cell that both changed appears in both versions, for the learner to choose.
+// learner's edits and outputs stay. A cell that both changed is merged by lines, or else appears in both versions.
+import { diffIndices } from "node-diff3";
 import { courseMetadataOf } from "../notebook/json";
-import { merge, otherVersionOf } from "../notebook/merge";
+import { insertionIndex, merge, otherVersionOf } from "../notebook/merge";
 import type { AncestorCell } from "../notebook/merge";
 import { writeNotebook } from "../notebook/notebook";
 import type { Cell, Notebook } from "../notebook/notebook";
 import { changedCellsSince, digestsOfCell } from "./chapter-digests";
 import type { ChapterDigests } from "./chapter-digests";
+import { mergeCellLines } from "./merge-lines";
 import { withMovedControls } from "./moved-controls";
 import { checkNotebook, formatNotebook } from "../notebook/nbformat";
 
 export interface MergedChapter {
   readonly notebook: Notebook;
-  /** The number of cells that both sides changed. */
+  /** The number of cells that now appear in two versions. */
   readonly conflicts: number;
+  /** Sentences that name the other cells that both sides changed. */
+  readonly remarks: readonly string[];
 }
 
 /** One side of the merge: the learner's copy, or the course's new chapter. */
@@ -32,10 +36,23 @@ export function mergeChapterUpdate(base: ChapterDigests, mine: MergeSide, theirs
     const [id, { text }] = [otherVersionOf(cell), digestsOfCell(mine.digests, cell.id)];
     return id !== null && text === digestsOfCell(base, id).text && text !== digestsOfCell(theirs.digests, id).text;
   };
-  const myNotebook = { ...mine.notebook, cells: mine.notebook.cells.filter((cell) => !isOutdatedConflict(cell)) };
+  const theirCells = new Map(theirs.notebook.cells.map((cell) => [cell.id, cell]));
+  const contested = contestedCells(base, mine.digests, theirs.digests);
+  const mergedSources = new Map<string, string>();
+  for (const cell of mine.notebook.cells.filter(({ id }) => contested.includes(id))) {
+    const [ancestor, theirCell] = [base.sources?.[cell.id], theirCells.get(cell.id)];
+    // In an open conflict, the learner's text does not descend from the base.
+    const isOpen = mine.notebook.cells.some((other) => otherVersionOf(other) === cell.id);
+    const source = ancestor === undefined || theirCell === undefined || isOpen ? null : mergeCellLines(ancestor, cell, theirCell);
+    if (source !== null) mergedSources.set(cell.id, source);
+  }
+  const myCells = mine.notebook.cells
+    .filter((cell) => !isOutdatedConflict(cell))
+    .map((cell) => ({ ...cell, source: mergedSources.get(cell.id) ?? cell.source }));
   const merged = merge(
-    reconstructBase(base, mine, theirs, new Set(ran)),
-    myNotebook,
+    // A cell that was merged by lines is now an edit of the course's new version.
+    reconstructBase(base, mine, theirs, new Set(ran)).map((cell) => (mergedSources.has(cell.id) ? theirCells.get(cell.id)! : cell)),
+    { ...mine.notebook, cells: withCoursesMoves(myCells, Object.keys(base.cells), [...theirCells.keys()]) },
     theirs.notebook,
     (other, chosen) => {
       const cell = withMarksOf(theirs.notebook.cells.includes(other) ? other : chosen, chosen);
@@ -50,7 +67,31 @@ export function mergeChapterUpdate(base: ChapterDigests, mine: MergeSide, theirs
     merged.conflicts.includes(cell.id) && existingConflicts.has(conflictKey(cell));
   const cells = merged.notebook.cells.filter((cell) => !isDuplicateConflict(cell));
   const duplicateCount = merged.notebook.cells.length - cells.length;
-  return { notebook: { ...merged.notebook, cells }, conflicts: merged.conflicts.length - duplicateCount };
+  const remarks = [
+    ...remarkOn([...mergedSources.keys()], "Your lines and the course's were merged in"),
+    ...remarkOn(contested.filter((id) => !(id in mine.digests.cells)), "The course has changed what you had deleted, so it is back:"),
+    ...remarkOn(contested.filter((id) => !theirCells.has(id)), "The course has removed what you had edited, and yours stays:"),
+  ];
+  return { notebook: { ...merged.notebook, cells }, conflicts: merged.conflicts.length - duplicateCount, remarks };
+}
+
+const remarkOn = (ids: readonly string[], opening: string): readonly string[] =>
+  ids.length === 0 ? [] : [`${opening} the ${ids.length === 1 ? "cell" : "cells"} ${ids.join(", ")}.`];
+
+/** The ids of the base's cells that both sides have changed or removed, each in its own way. */
+export const contestedCells = (base: ChapterDigests, mine: ChapterDigests, theirs: ChapterDigests): readonly string[] =>
+  Object.keys(base.cells).filter((id) => new Set([base, mine, theirs].map((side) => digestsOfCell(side, id).text)).size === 3);
+
+/** If both sides have moved cells: the course's order, in which those that the learner moved keep their predecessors. */
+function withCoursesMoves(cells: readonly Cell[], baseIds: readonly string[], theirIds: readonly string[]): readonly Cell[] {
+  const movedIn = (ids: readonly string[]): readonly string[] =>
+    diffIndices(baseIds, ids).flatMap(({ buffer2Content }) => buffer2Content.filter((id) => baseIds.includes(id)));
+  const myIds = cells.map(({ id }) => id);
+  const moved = movedIn(myIds);
+  if (moved.length === 0 || movedIn(theirIds).length === 0) return cells;
+  const order = theirIds.filter((id) => myIds.includes(id) && !moved.includes(id));
+  for (const id of myIds) if (!order.includes(id)) order.splice(insertionIndex(order, myIds, id), 0, id);
+  return order.map((id) => cells[myIds.indexOf(id)]!);
 }
 
 /**
@@ -98,12 +139,12 @@ function reconstructBase(
  * The one-time notice about an updated chapter.
  * @param backupLocation where the old copy was backed up; null if the reader had edited nothing
  */
-export function formatUpdateNotice(conflicts: number, backupLocation: string | null): string {
+export function formatUpdateNotice({ conflicts, remarks }: MergedChapter, backupLocation: string | null): string {
   const cells = conflicts === 1 ? "One cell was" : `${conflicts} cells were`;
-  const conflictNotice =
-    conflicts === 0 ? "" : ` ${cells} changed by both you and the course: choose which version to keep.`;
-  return (
-    "The course has a newer version of this chapter. Cells that you had not changed were updated; the others are as " +
-    `you left them.${conflictNotice}${backupLocation === null ? "" : ` Your earlier copy is in ${backupLocation}.`}`
-  );
+  return [
+    "The course has a newer version of this chapter. Your copy has been updated, and keeps your work.",
+    ...remarks,
+    ...(conflicts === 0 ? [] : [`${cells} changed by both you and the course: choose which version to keep.`]),
+    ...(backupLocation === null ? [] : [`Your earlier copy is in ${backupLocation}.`]),
+  ].join(" ");
 }

@@ -1,9 +1,9 @@
 /** Updates a reader's chapter copy to the course's newer version, on disk or in a browser. */
-import { computeCellDigests, changedCellsSince, type ChapterDigests } from "./chapter-digests";
+import { changedCellsSince, digestsOf, digestsOfCell, type ChapterDigests } from "./chapter-digests";
 import { parseNotebook } from "../notebook/nbformat";
-import { formatUpdateNotice, mergeChapterUpdate, serialiseNotebook, type MergeSide } from "./merge-chapter";
+import type { MergeSide } from "./merge-chapter";
 import { withNotebookNotice } from "../notebook/notice";
-import { readNotebook } from "../notebook/notebook";
+import { readNotebook, type Notebook } from "../notebook/notebook";
 
 /** A copy's merge base: the digests of the chapter version that the copy was last updated to. */
 export interface CopyBase extends ChapterDigests {
@@ -28,6 +28,9 @@ export interface ChapterCopyStorage {
   readBase(name: string): Promise<CopyBase | null>;
   /** Writes the copy and its base. The base must not be written first, so that an interrupted update is repeated. */
   write(name: string, copy: string, base: CopyBase): Promise<void>;
+  writeBase(name: string, base: CopyBase): Promise<void>;
+  /** The chapter's code cells in each release. @param chapter "05-two-generals" */
+  readReleases(chapter: string): Promise<readonly Notebook[]>;
   /**
    * Backs up the copy.
    * @returns the backup's location, for the reader; null if nothing would be lost
@@ -45,8 +48,17 @@ export function parseMergeSide({ text, version }: ChapterText, digest: (text: st
   const notebookJson = parseNotebook(text);
   return {
     notebook: readNotebook(notebookJson),
-    digests: { file: version, cells: computeCellDigests(notebookJson, digest) },
+    digests: digestsOf(version, notebookJson, digest),
   };
+}
+
+/** The texts of a base's code cells, as far as the records of the releases have them. */
+async function releasedSources(name: string, base: ChapterDigests, storage: ChapterCopyStorage): Promise<Record<string, string>> {
+  const releases = await storage.readReleases(name.replace(/\.ipynb$/, "")).catch(() => []);
+  const matches = releases
+    .flatMap(({ cells }) => cells)
+    .filter(({ id, kind, source }) => storage.digest(`${kind}\n${source}`) === digestsOfCell(base, id).text);
+  return Object.fromEntries(matches.map(({ id, source }) => [id, source]));
 }
 
 /** Merges the course's current chapter into the reader's copy. Does nothing if the copy is missing or up to date. */
@@ -58,16 +70,26 @@ export async function updateChapterCopy(name: string, storage: ChapterCopyStorag
   ]);
   // A base's `file` is its chapter's version id.
   const { earlier: previousVersions = [], ...base } = storedBase ?? { file: "", cells: {} };
-  if (chapter === null || copy === null || base.file === chapter.version) return;
+  if (chapter === null || copy === null) return;
+  if (base.file === chapter.version) {
+    // A base of an earlier release lacks the texts, and has wrong digests if its server ran during an update.
+    if (base.sources === undefined)
+      await storage.writeBase(name, { ...parseMergeSide(chapter, storage.digest).digests, earlier: previousVersions });
+    return;
+  }
   // An earlier version is also what a teacher publishes by reverting a change.
   if (previousVersions.includes(chapter.version) && !(await storage.isCurrent())) return;
   const mine = parseMergeSide({ text: copy, version: "" }, storage.digest);
   const theirs = parseMergeSide(chapter, storage.digest);
-  const merged = mergeChapterUpdate(base, mine, theirs);
+  // Loaded only now, so that a copy that is up to date opens without it.
+  const { contestedCells, formatUpdateNotice, mergeChapterUpdate, serialiseNotebook } = await import("./merge-chapter");
+  const needsSources = contestedCells(base, mine.digests, theirs.digests).length > 0;
+  const sources = base.sources ?? (needsSources ? await releasedSources(name, base, storage) : {});
+  const merged = mergeChapterUpdate({ ...base, sources }, mine, theirs);
   let text = chapter.text;
   if (merged !== null) {
     const isEdited = changedCellsSince(base, mine.digests).edited.length > 0;
-    const notice = formatUpdateNotice(merged.conflicts, isEdited ? await storage.backUp(name) : null);
+    const notice = formatUpdateNotice(merged, isEdited ? await storage.backUp(name) : null);
     text = serialiseNotebook(withNotebookNotice(merged.notebook, notice));
   }
   await storage.write(name, text, { ...theirs.digests, earlier: [...new Set([...previousVersions, base.file])] });

@@ -12,6 +12,7 @@ interface Flags {
   readonly release?: readonly string[];
   /** The URL of the git repository from which learners fetch updates. */
   readonly updatesFrom?: string;
+  readonly dryRun?: boolean;
 }
 
 const helpFooter = `
@@ -27,11 +28,12 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .requiredOption("--out <folder>", "a new folder for the copy, or an earlier handout")
     .option("--release <id...>", "include only these solutions: chapters, exercises, or stages (store:3)")
     .option("--updates-from <url>", "the git repository from which distlab update fetches the handout")
+    .option("--dry-run", "list every change, and write nothing")
     .addHelpText("after", helpFooter)
     .action(async (flags: Flags) => finish(await createHandout(flags, context)));
 }
 
-async function createHandout({ out, release = [], updatesFrom }: Flags, context: Context): Promise<number> {
+async function createHandout({ out, release = [], updatesFrom, dryRun: isDryRun = false }: Flags, context: Context): Promise<number> {
   const { root, cwd, out: terminal } = context;
   const { writeHandout } = await import("../../grade/portable/handout");
   const { parseReleases, warnOfLeftoverEdits } = await import("./publishing");
@@ -43,13 +45,16 @@ async function createHandout({ out, release = [], updatesFrom }: Flags, context:
     if (changes.length > 0)
       terminal.line(`These exercises differ from those in ${out}, which the class may have begun:`);
     for (const change of changes) terminal.line(`  ${change}`);
-    const { changed, skipped } = await writeHandout(root, resolve(cwd, out), { releases, updatesFrom });
+    const { added, updated, removed, skipped } = await writeHandout(root, resolve(cwd, out), { releases, updatesFrom, isDryRun });
+    const listed = isDryRun ? { "Would add": added, "Would update": updated, "Would remove": removed } : { Removed: removed };
+    for (const [verb, paths] of Object.entries(listed)) for (const path of paths) terminal.line(`${verb} ${path}`);
+    const changed = added.length + updated.length + removed.length;
     const solutions = releases.size === 0 ? "solutions" : "unreleased solutions";
     terminal.line(
-      `${formatCount(changed, "file")} updated in ${out}, without ${solutions}, known mistakes or git history.`,
+      `${formatCount(changed, "file")} ${isDryRun ? "would be " : ""}updated in ${out}, without ${solutions}, known mistakes or git history.`,
     );
     for (const [id, stage] of releases)
-      terminal.line(`  Released: ${id}${stage === Infinity ? "" : `, up to stage ${stage}`}`);
+      terminal.line(`  ${isDryRun ? "Would release" : "Released"}: ${id}${stage === Infinity ? "" : `, up to stage ${stage}`}`);
     for (const path of skipped) terminal.line(`  ${path} was edited in the handout, and stays as it is.`);
     terminal.line(
       "Learners can still read the library (lib/) and the checks (test/exercises/). Both contain implementations of " +

@@ -1,9 +1,10 @@
 /** `distlab new`: creates a starter project with a protocol, its properties, a test and a notebook. */
-import { readdirSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { mkdir, readFile, realpath, symlink, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import type { Command } from "commander";
+import { contentsOfFolder } from "../../course/empty-folder";
 import { linkLibrary } from "../../course/library-link";
 import { installedCourse } from "../../course/folders";
 import { isSamePath } from "../../course/same-path";
@@ -18,9 +19,6 @@ The folder gets protocol.ts, an election that you can change or replace, a test
 and a notebook. Its package.json links to this copy of the course, so nothing is
 downloaded. See docs/tutorial.md.`;
 
-/** Hidden files of git and file managers. A folder with only these counts as empty. */
-const ignoredFiles = [".git", ".DS_Store", ".localized", ".directory", "Thumbs.db", "desktop.ini"];
-
 export function define(command: Command, context: Context): void {
   command
     .argument("<folder>", "a folder that is new or empty")
@@ -32,7 +30,7 @@ async function createProject(folderArg: string, context: Context): Promise<void>
   const targetPath = resolve(context.cwd, folderArg);
   const stats = statSync(targetPath, { throwIfNoEntry: false });
   const existingFiles =
-    stats?.isDirectory() === true ? readdirSync(targetPath).filter((name) => !ignoredFiles.includes(name)) : [];
+    stats?.isDirectory() === true ? contentsOfFolder(targetPath) : [];
   if (stats?.isDirectory() === false || existingFiles.length > 0) {
     const detail =
       existingFiles.length === 0 ? "" : `: it holds ${existingFiles[0]}${existingFiles.length > 1 ? " and more" : ""}`;

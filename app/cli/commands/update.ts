@@ -9,14 +9,19 @@ import type { Context } from "../context";
 import { CommandError } from "../errors";
 import { formatCount } from "../terminal";
 
+type UpdateContext = Pick<Context, "root" | "learner" | "out" | "error">;
+
 const helpFooter = `
+Only files that the course has changed since your last update are touched. Your own
+commits stay on their branch.
+
 Your answers stay in exercises/, also where the course has a new stub. Chapters that you
 have edited get the course's changes and keep yours. An update that is cut off is
 finished by the next command.
 
 A handout is updated from your teacher's repository.`;
 
-export function define(command: Command, context: Context): void {
+export function define(command: Command, context: UpdateContext): void {
   command
     .option("--from <url>", "in a handout: your teacher's git repository, which is remembered")
     .addHelpText("after", helpFooter)
@@ -24,8 +29,9 @@ export function define(command: Command, context: Context): void {
 }
 
 /** @param from for a handout, the URL of the teacher's git repository */
-async function update(context: Context, from?: string): Promise<void> {
+async function update(context: UpdateContext, from?: string): Promise<void> {
   const { root, learner, out, error } = context;
+  if (!isInstalled(root)) await requireGit(root);
   const repository = await teachersRepository(root, from);
   if (repository === null && isInstalled(root)) {
     out.line(`A newer course comes with the package:\n  ${reinstallCommand(learner)}`);
@@ -40,7 +46,21 @@ async function update(context: Context, from?: string): Promise<void> {
   });
   const news = changed === 0 ? "" : `: ${formatCount(changed, "file")} changed`;
   out.line(`This is the newest ${repository === null ? "course" : "handout"}${news}.`);
-  if (changed > 0) installAndBuild(root);
+  if (changed === 0) return;
+  installAndBuild(root);
+  out.line("If the course is running (npm start, or Jupyter), stop it and start it again.");
+}
+
+/** @throws CommandError with git's own reason, if it is missing or refuses to work in the course's folder */
+async function requireGit(root: string): Promise<void> {
+  const git = new Checkout(root);
+  await git.run(existsSync(join(root, ".git")) ? "rev-parse" : "--version").catch(async ({ message }: Error) => {
+    const isMissing = (await git.tryRun("--version")) === null;
+    throw new CommandError(
+      `the course could not be updated: ${message}`,
+      isMissing ? "Install git (https://git-scm.com), and update again in a new terminal." : "Nothing has changed.",
+    );
+  });
 }
 
 /**

@@ -5,6 +5,7 @@ import { basename, extname, join, resolve } from "node:path";
 import type { Context } from "../context";
 import { CommandError } from "../errors";
 import { formatCount } from "../terminal";
+import { contentsOfFolder } from "../../course/empty-folder";
 import { failurePageName, galleryId, isNumberedChapter, isShortAnswer } from "../../course/notebook-ids";
 import type { Releases } from "../../course/releases";
 import { courseId, type SiteManifest } from "../../site/formats";
@@ -90,7 +91,7 @@ const notFoundPage = (home: string): string => `<!doctype html>
 
 /** @throws CommandError if the folder is neither empty nor an earlier site */
 async function prepareFolder(folder: string): Promise<void> {
-  const names = await readdir(folder).catch(() => []);
+  const names = contentsOfFolder(folder);
   const index = await readFile(join(folder, "index.html"), "utf8").catch(() => "");
   if (names.length > 0 && !index.includes(siteMarker)) {
     throw new CommandError(

@@ -6,6 +6,9 @@ import { join, posix } from "node:path";
 import { pointsOf } from "../../../lib/grade/exercise";
 import { exerciseFiles, exerciseIds } from "../../../lib/grade/loader";
 import { courseRoot } from "../../course/paths";
+import { exerciseOf } from "../../notebook/exercise";
+import type { Cell } from "../../notebook/notebook";
+import { parseChapter } from "../../work/disk/chapter-file";
 import { listFilesBelow } from "../../work/disk/files";
 import { makeJudge } from "../bundle-judge";
 
@@ -21,6 +24,22 @@ function checksPaths(root: string, id: string): readonly string[] {
     for (const [, name = ""] of (textAt(root, path) ?? "").matchAll(/\bfrom "(\.[^"]+)"/g))
       paths.add(posix.join(path, "..", /\.(?:ts|json)$/.test(name) ? name : `${name}.ts`));
   return [...paths];
+}
+
+/** The cells of a chapter; none if it is missing or unreadable. */
+function cellsAt(root: string, path: string): readonly Cell[] {
+  try {
+    return parseChapter(readFileSync(join(root, path))).cells;
+  } catch {
+    return [];
+  }
+}
+
+/** An exercise's task in its chapter: the text from the last heading down to the cell that checks the answer. */
+function taskIn(cells: readonly Cell[], id: string): string {
+  const above = cells.slice(0, cells.findIndex((cell) => exerciseOf(cell) === id) + 1);
+  const texts = above.flatMap(({ kind, source }) => (kind === "markdown" ? [source] : []));
+  return texts.slice(Math.max(0, texts.findLastIndex((text) => /^#{1,3} /m.test(text)))).join("\n");
 }
 
 /** Null if the checks do not load, as those of an older handout may not. */
@@ -44,9 +63,14 @@ export async function changedExercises(root: string, handout: string): Promise<r
   const haveLabsChanged = (await listFilesBelow(root, "lib/labs")).some(differs);
   const isLab = (id: string): boolean =>
     /\bstages\b|\brepairExercise\b|\bgrading\.challenge\(/.test(textAt(root, `test/exercises/${id}.checks.ts`) ?? "");
+  const hasTaskChanged = (id: string): boolean => {
+    const chapter = `notebooks/${posix.dirname(id)}.ipynb`;
+    if (differs(`test/exercises/${id}.ts`)) return true;
+    return differs(chapter) && taskIn(cellsAt(root, chapter), id) !== taskIn(cellsAt(handout, chapter), id);
+  };
   const lines: string[] = [];
   for (const id of exerciseIds(handout)) {
-    const changes = !ids.has(id) ? ["removed"] : differs(`test/exercises/${id}.ts`) ? ["task"] : [];
+    const changes = !ids.has(id) ? ["removed"] : hasTaskChanged(id) ? ["task"] : [];
     if (ids.has(id) && (checksPaths(root, id).some(differs) || (haveLabsChanged && isLab(id)))) {
       const [before, after] = [await pointsIn(handout, id), await pointsIn(root, id)];
       changes.push("checks", ...(before === after ? [] : [`points (${before ?? "unknown"} → ${after ?? "unknown"})`]));

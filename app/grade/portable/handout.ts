@@ -8,6 +8,8 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { exerciseFiles, exerciseIds } from "../../../lib/grade/loader";
 import { isReadersNotebook } from "../../course/course-reader";
+import { contentsOfFolder } from "../../course/empty-folder";
+import { Checkout } from "../../course/git";
 import { isReleasedFile, type Releases } from "../../course/releases";
 import { readPublished } from "../../course/summaries";
 import { parseNotebook } from "../../notebook/nbformat";
@@ -37,6 +39,8 @@ export interface HandoutOptions {
   readonly releases?: Releases;
   /** The git repository in which the teacher publishes the handout. Default: as in the earlier handout. */
   readonly updatesFrom?: string | undefined;
+  /** Only finds the changes, and writes nothing. */
+  readonly isDryRun?: boolean;
 }
 
 /**
@@ -46,9 +50,9 @@ export interface HandoutOptions {
 export async function writeHandout(
   root: string,
   out: string,
-  { releases, updatesFrom }: HandoutOptions = {},
+  { releases, updatesFrom, isDryRun = false }: HandoutOptions = {},
 ): Promise<HandoutChanges> {
-  if (existsSync(out) && (await readdir(out)).some((name) => name !== ".git") && (await readManifest(out)) === null) {
+  if (contentsOfFolder(out).length > 0 && (await readManifest(out)) === null) {
     throw new Error(`${out} is not empty; name a new folder, or one with an earlier handout`);
   }
   const stubs = new Map(exerciseIds(root).map((id) => [`exercises/${id}.ts`, exerciseFiles(root, id).stub]));
@@ -61,7 +65,7 @@ export async function writeHandout(
     const bytes = replacement === undefined ? await readFile(source) : Buffer.from(replacement);
     files.push({ path, bytes, mode: (await stat(source)).mode });
   }
-  return replaceHandoutFiles(out, files, updatesFrom);
+  return replaceHandoutFiles(out, files, updatesFrom, isDryRun);
 }
 
 /** Untracked files that are handed out too: chapters' pictures, and the files of checks. */
@@ -90,16 +94,31 @@ async function filesOf(
 ): Promise<readonly string[]> {
   const trackedFiles = gitListFiles(root, []);
   if (trackedFiles.length === 0) return await walkFolder(root, "");
+  const onceCommitted = await filesSetAside(root);
   const untrackedFiles: string[] = [];
   for (const path of gitListFiles(root, ["--others", "--exclude-standard"]))
     if (
       includedUntrackedPattern.test(path) ||
+      onceCommitted.has(path) ||
       stubs.has(path) ||
       isReleasedFile(releases, path) ||
       (await isChapter(root, path))
     )
       untrackedFiles.push(path);
   return [...trackedFiles, ...untrackedFiles].filter((path) => existsSync(join(root, path)));
+}
+
+/**
+ * The files that an update by version 0.2.0 has left untracked, when it moved their commits to a branch `my-work`.
+ * A file that any commit has removed is not among them.
+ */
+async function filesSetAside(root: string): Promise<ReadonlySet<string>> {
+  const pathsIn = async (...commits: string[]): Promise<readonly string[]> =>
+    (await new Checkout(root).tryRun("log", "--format=", "--name-only", "--no-renames", "-z", ...commits, "--"))?.match(/[^\0]+/g) ?? [];
+  const branches = ["--branches=my-wor[k]", "--branches=my-work-[0-9]*"];
+  const paths = new Set(await pathsIn("--diff-filter=A", ...branches, "^HEAD"));
+  if (paths.size > 0) for (const path of await pathsIn("--diff-filter=D", ...branches, "HEAD")) paths.delete(path);
+  return paths;
 }
 
 function gitListFiles(root: string, options: readonly string[]): readonly string[] {

@@ -9,6 +9,8 @@ import { decodeUtf8 } from "./encoding";
 import { digest, withPathLock, backUpContent, makeFolder, readIfPresent, writeAtomically } from "./files";
 import { copiesFolder, type CourseFolders } from "../../course/folders";
 import { updateChapterCopy, type ChapterText, type CopyBase, type ChapterCopyStorage } from "../update-copy";
+import { releasedCode, type ReleaseRecords } from "../../course/released-chapters";
+import type { Notebook } from "../../notebook/notebook";
 import { isObject } from "../../notebook/json";
 
 export class ChapterCopies implements ChapterCopyStorage {
@@ -44,6 +46,18 @@ export class ChapterCopies implements ChapterCopyStorage {
   async readChapter(name: string): Promise<ChapterText | null> {
     const chapter = await readIfPresent(this.chapterPath(name));
     return chapter === null ? null : { text: chapter.toString("utf8"), version: digest(chapter) };
+  }
+
+  async readReleases(chapter: string): Promise<readonly Notebook[]> {
+    const path = join(this.folders.course, "app/course/released-chapters.json");
+    const records = JSON.parse(await readFile(path, "utf8")) as ReleaseRecords;
+    return records.releases.flatMap((release) => releasedCode(records, release, chapter) ?? []);
+  }
+
+  /** Whether the course has a version of this chapter that the copy, or a new copy, would have to take in. */
+  async isBehind(name: string): Promise<boolean> {
+    const chapter = await readIfPresent(this.chapterPath(name));
+    return chapter !== null && digest(chapter) !== (await this.readBase(name))?.file && isChapter(name, chapter);
   }
 
   isCurrent = async (): Promise<boolean> => true;

@@ -3,7 +3,7 @@ import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";
 import { readNotebook } from "../../notebook/notebook";
 import type { Notebook } from "../../notebook/notebook";
-import { computeCellDigests } from "../chapter-digests";
+import { digestsOf } from "../chapter-digests";
 import type { ChapterDigests } from "../chapter-digests";
 import { digest } from "./files";
 import { parseNotebook } from "../../notebook/nbformat";
@@ -41,5 +41,5 @@ export const isChapterAt = (path: string, file: Uint8Array): boolean =>
  * @throws Error if the file is not a notebook
  */
 export function chapterDigestsOf(file: Uint8Array): ChapterDigests {
-  return { file: digest(file), cells: computeCellDigests(parseNotebook(Buffer.from(file).toString()), shortDigest) };
+  return digestsOf(digest(file), parseNotebook(Buffer.from(file).toString()), shortDigest);
 }

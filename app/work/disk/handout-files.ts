@@ -2,6 +2,7 @@
  * Writes the files of a handout (the copy of the course that a teacher gives to a class), and its `handout.json`. That
  * has the version of each file as it was handed out, which tells later whether somebody has edited the file.
  */
+import { existsSync } from "node:fs";
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import pLimit from "p-limit";
@@ -12,7 +13,7 @@ import { replaceFile, versionOf } from "./replace";
 
 export const manifestName = "handout.json";
 
-/** Where an update leaves the teacher's version of each chapter, in a handout whose git history does not have it. */
+/** Where an update leaves the teacher's version of a handout's chapters, and of files that it could not merge. */
 export const originalsFolder = ".distlab/originals";
 
 export interface Manifest {
@@ -33,8 +34,9 @@ export interface HandoutFile {
 }
 
 export interface HandoutChanges {
-  /** How many files were written or removed. */
-  readonly changed: number;
+  readonly added: readonly string[];
+  readonly updated: readonly string[];
+  readonly removed: readonly string[];
   /** Files that have a newer version, but were edited in this folder. */
   readonly skipped: readonly string[];
 }
@@ -50,7 +52,7 @@ export async function readManifest(folder: string): Promise<Manifest | null> {
 }
 
 /** Describes these files by their versions and their chapters' cells. */
-export function manifestOf(files: readonly HandoutFile[]): Manifest {
+function manifestOf(files: readonly HandoutFile[]): Manifest {
   const chapters = files.filter(({ path, bytes }) => isChapterAt(path, bytes));
   return {
     files: Object.fromEntries(files.map(({ path, bytes }) => [path, versionOf(bytes)])),
@@ -86,28 +88,30 @@ export const isHandoutPath = (path: string): boolean => path !== manifestName &&
 export async function replaceHandoutFiles(
   folder: string,
   allFiles: readonly HandoutFile[],
-  updatesFrom?: string,
+  updatesFrom: string | undefined,
+  isDryRun: boolean,
 ): Promise<HandoutChanges> {
   const old = await readManifest(folder);
   const files = allFiles.filter(({ path }) => isHandoutPath(path));
   const newFiles = new Map(files.map((file) => [file.path, file]));
-  const removed = Object.keys(old?.files ?? {}).filter((path) => isHandoutPath(path) && !newFiles.has(path));
+  const obsolete = Object.keys(old?.files ?? {}).filter((path) => isHandoutPath(path) && !newFiles.has(path));
   const outdated: string[] = [];
-  let changed = 0;
+  const [added, updated, removed]: [string[], string[], string[]] = [[], [], []];
   const replace = async (path: string): Promise<void> => {
     const { bytes: content = null, mode } = newFiles.get(path) ?? {};
     const isCourses = (current: Buffer): boolean => versionOf(current) === old?.files[path];
+    const kind = content === null ? removed : existsSync(join(folder, path)) ? updated : added;
     const fate =
-      old === null
+      old === null && kind === added && !isDryRun
         ? await create(folder, newFiles.get(path)!)
-        : await replaceFile(folder, path, { content, mode, isCourses });
-    if (fate === "replaced") changed += 1;
+        : await replaceFile(folder, path, { content, mode, isCourses, isDryRun });
+    if (fate === "replaced") kind.push(path);
     if (fate === "kept" && (content === null || !isCourses(content))) outdated.push(path);
   };
-  for (const path of removed) await replace(path);
+  for (const path of obsolete) await replace(path);
   await pLimit(16).map(newFiles.keys(), replace);
-  await writeManifest(folder, { files: {}, ...old, updatesFrom: updatesFrom ?? old?.updatesFrom }, files, outdated);
-  return { changed, skipped: outdated.toSorted() };
+  if (!isDryRun) await writeManifest(folder, { files: {}, ...old, updatesFrom: updatesFrom ?? old?.updatesFrom }, files, outdated);
+  return { added: added.toSorted(), updated: updated.toSorted(), removed, skipped: outdated.toSorted() };
 }
 
 /** Creates a file of a new handout. That has no old content to protect, and atomic writes are slow because of fsync. */

@@ -31,6 +31,8 @@ export interface Replacement {
   readonly mode?: number | undefined;
   /** The path under which a backup is filed. Default: the file's own. */
   readonly backupAs?: string;
+  /** Only finds the fate, and writes nothing. */
+  readonly isDryRun?: boolean;
   /** Whether the course wrote this content. */
   readonly isCourses: (current: Buffer) => boolean | Promise<boolean>;
   /** Decides about a person's version. Without a successor, it stays as it is. */
@@ -54,12 +56,14 @@ export async function replaceFile(folder: string, path: string, replacement: Rep
   try {
     const current = await readIfPresent(target);
     if (isSame(current, replacement.content)) {
-      if (current !== null) await setMode(target, replacement.mode);
+      if (current !== null && !replacement.isDryRun) await setMode(target, replacement.mode);
       return "same";
     }
     const isCourses = current === null || (await replacement.isCourses(current));
     const successor = isCourses ? null : ((await replacement.ifEdited?.(current)) ?? null);
     if (!isCourses && (successor === null || isSame(current, successor.content))) return "kept";
+    const fate = isCourses ? "replaced" : "backed up";
+    if (replacement.isDryRun) return fate;
     successor?.onBackup(await backUpContent(folder, replacement.backupAs ?? path, current!, new Date()));
     const requireUnchanged = async (): Promise<void> => {
       if (!isSame(await readIfPresent(target), current)) throw new ChangedMeanwhile();
@@ -67,7 +71,7 @@ export async function replaceFile(folder: string, path: string, replacement: Rep
     const { content } = successor ?? replacement;
     if (content === null) await remove(folder, path, requireUnchanged);
     else await write(target, content, replacement.mode, requireUnchanged);
-    return isCourses ? "replaced" : "backed up";
+    return fate;
   } catch (error) {
     if (error instanceof ChangedMeanwhile) return replaceFile(folder, path, replacement);
     // A folder in the file's place is a person's, too.

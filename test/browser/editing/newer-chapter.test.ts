@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import type { Browser } from "playwright-core";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { makeCourse } from "../support/course";
-import type { CourseFolder } from "../support/course";
+import type { CellSource, CourseFolder } from "../support/course";
 import { launch, newContext, open, poll, savedIs, TestServer, textOf, type as typeInto } from "../support/harness";
 
 const chapter = "05-two-generals";
@@ -12,7 +12,8 @@ let course: CourseFolder;
 let server: TestServer;
 beforeEach(async () => {
   browser = await launch();
-  const cells = ["one", "two", "three"].map((id) => ({ id, source: `const ${id} = "old";` }));
+  const cells: CellSource[] = ["one", "two", "three"].map((id) => ({ id, source: `const ${id} = "old";` }));
+  cells.splice(1, 0, { id: "aside", type: "markdown", source: "## An aside", metadata: { distlab: { deeper: "Why?" } } });
   course = makeCourse([{ id: chapter, distlab: { id: chapter, title: "Two generals" }, cells }], {});
   server = new TestServer(course);
   await server.start();
@@ -28,21 +29,30 @@ test("what was edited stays, the rest is new, and the reader hears of it once", 
   const file = course.notebook(chapter);
   const before = readFileSync(file, "utf8");
   const { page } = await open(context, server, chapter);
-  await typeInto(page, "one", "const one = 'mine';");
+  await page.locator(".deeper > summary").click();
   await typeInto(page, "two", "const two = 'mine';");
+  await typeInto(page, "one", "const one = 'mine';");
   await savedIs(page, "saved");
   expect(readFileSync(file, "utf8")).toBe(before);
 
   writeFileSync(
     file,
-    before.replace(String.raw`two = \"old\"`, "two = 0").replace(String.raw`three = \"old\"`, "three = 0"),
+    before.replace(String.raw`two = \"old\"`, "two = 0, helper = 1").replace(String.raw`three = \"old\"`, "three = helper"),
   );
   await page.reload();
   await page.locator("#main").getByText("The course has a newer version of this chapter").waitFor();
   await poll(() => textOf(page, "one")).toBe("const one = 'mine';");
+  await page.getByText("Holds your edits and two versions to choose from").waitFor();
+  await page.locator(".deeper").evaluate((section) => section.removeAttribute("open"));
+  await page.screenshot({path:"/tmp/upd_a.png"});
+  await page.getByRole("button", { name: "Go to the two versions" }).click();
+  await page.getByText("This is the course's version. The cell above is yours.").waitFor();
+  await page.getByText("Only this version has helper. Cells that need it: three.").waitFor();
+  await page.screenshot({path:"/tmp/upd_b.png"});
+  expect(await page.locator(".other-version del").textContent()).toMatch(/^yours +const two = 'mine';$/);
   await poll(() => textOf(page, "two")).toBe("const two = 'mine';");
-  await poll(() => textOf(page, "two-other")).toBe("const two = 0;");
-  await poll(() => textOf(page, "three")).toBe("const three = 0;");
+  await poll(() => textOf(page, "two-other")).toBe("const two = 0, helper = 1;");
+  await poll(() => textOf(page, "three")).toBe("const three = helper;");
   await savedIs(page, "saved");
 
   const again = await open(context, server, chapter);

@@ -3,6 +3,7 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import {
   chmodSync,
+  cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -112,7 +113,7 @@ test("answers stay in their places, unedited stubs are renewed, and new exercise
   );
   expect(out).toContain("exercises/05-x/dropped.ts: the course no longer has this file; yours stays");
   expect(read("clone/exercises/05-x/dropped.ts")).toBe("my answer");
-  expect(git("clone", "status", "--porcelain")).toBe(" M exercises/05-x/solved.ts\n?? exercises/05-x/dropped.ts\n");
+  expect(git("clone", "status", "--porcelain")).toBe("AM exercises/05-x/dropped.ts\n M exercises/05-x/solved.ts\n");
   expect(run("update").out).toContain("This is the newest course.");
 });
 
@@ -148,7 +149,7 @@ describe("a learner's own commits", () => {
     git("clone", "commit", "-qm", "my work");
   };
 
-  test("stay on a branch, and what they changed stays where it is", () => {
+  test("stay on their branch, and what was not committed stays out of the merge", { tags: "sample" }, () => {
     commit();
     write("clone/exercises/05-x/solved.ts", "my better answer");
     newer();
@@ -157,20 +158,44 @@ describe("a learner's own commits", () => {
     expect(read("clone/exercises/05-x/solved.ts")).toBe("my better answer");
     expect(read("clone/exercises/05-x/notes.md")).toBe("my notes");
     expect(read("clone/notebooks/05-x.ipynb")).toContain("mine");
-    expect(out).toContain("Your own commits are on the branch my-work.");
-    expect(git("clone", "show", "my-work:exercises/05-x/solved.ts")).toBe("my answer");
+    expect(out).toContain("Your own commits stay on main");
+    expect(git("clone", "show", "HEAD:exercises/05-x/solved.ts")).toBe("my answer");
+    expect(git("clone", "status", "--porcelain")).toBe(" M exercises/05-x/solved.ts\n");
     // The next time, too.
     git("clone", "commit", "-qam", "more");
     publish("newest", ["solved", "untouched"]);
-    expect(run("update").out).toContain("on the branch my-work-2.");
+    expect(run("update").out).toContain("stay on main");
     expect(read("clone/exercises/05-x/solved.ts")).toBe("my better answer");
   });
+});
+
+test("a commit that the teacher takes back goes, once, also from a branch with commits of its own", () => {
+  git("clone", "commit", "-qam", "my work");
+  newer();
+  run("update");
+  git("origin", "reset", "-q", "--hard", "HEAD^");
+  run("update");
+  const head = git("clone", "rev-parse", "HEAD");
+  expect(state()).toEqual(["my answer", "my answer", "stub old", read("origin/lib/a.txt")]);
+  expect([run("update").status, git("clone", "rev-parse", "HEAD")]).toEqual([0, head]);
+});
+
+test("the executable updates a course that does not start, and says when git is missing", { tags: "sample" }, () => {
+  for (const path of ["bin/distlab.mjs", "dist/updater/main.mjs"]) cpSync(join(source, path), at("clone/app", path));
+  write("clone/app/bin/setup.mjs", "this does not compile");
+  newer();
+  const update = (env: NodeJS.ProcessEnv) =>
+    spawnSync(process.execPath, [at("clone/app/bin/distlab.mjs"), "update"], { encoding: "utf8", env });
+  expect(update({ PATH: top })).toMatchObject({ status: 1, stderr: expect.stringContaining("git is not installed") });
+  expect(update(process.env).status).toBe(0);
+  expect(state()).toEqual(["my answer", "my answer", "stub new", read("origin/lib/a.txt")]);
 });
 
 describe("an update that cannot be made says why and changes nothing", () => {
   test.each([
     ["no network", () => rmSync(at("origin"), { recursive: true }), /could not be fetched/],
     ["a running git", () => write("clone/.git/index.lock", ""), /git has locked this folder: .git\/index.lock/],
+    ["a git that refuses", () => write("clone/.git/config", "["), /bad config line/],
     ["no history", () => rmSync(at("clone/.git"), { recursive: true }), /not made with git clone[^]*distlab import/],
   ])("%s", (_, spoil, message) => {
     newer();
@@ -187,7 +212,7 @@ describe("an update that cannot be made says why and changes nothing", () => {
 function otherGit(reset: string): string {
   const real = execFileSync("sh", ["-c", "command -v git"], { encoding: "utf8" }).trim();
   const folder = at("bin");
-  const script = `#!/bin/sh\nfor word; do if [ "$word" = reset ]; then ${reset.replaceAll("GIT", real)}; fi; done\nexec ${real} "$@"\n`;
+  const script = `#!/bin/sh\nfor word; do if [ "$word" = update-ref ]; then ${reset.replaceAll("GIT", real)}; fi; done\nexec ${real} "$@"\n`;
   write("bin/git", script);
   chmodSync(join(folder, "git"), 0o755);
   return folder;

@@ -104,6 +104,40 @@ describe("a newer chapter", () => {
     expect(news(model)).toMatch(/One cell was changed by both/);
   });
 
+  it.each([true, false])("is merged by lines (the base has texts: %s)", async (hasSources) => {
+    course.write(path, formatNotebook(made(code("one", "1\n2\n3"))));
+    await put(made(code("one", "1\n2\nmine")));
+    if (!hasSources) {
+      const basePath = `.distlab/${path}.base.json`;
+      course.write(basePath, JSON.stringify({ ...JSON.parse(onDisk(basePath)), sources: undefined }));
+      const releases = [{ chapters: { "05-two-generals": { code: "one:x" } } }];
+      course.write("app/course/released-chapters.json", JSON.stringify({ releases, cells: { x: { source: "1\n2\n3" } } }));
+    }
+    course.write(path, formatNotebook(made(code("one", "new\n2\n3"))));
+    expect(sources(await get())).toEqual(["new\n2\nmine"]);
+  });
+
+  it("waits for a restart if the programs are newer too", async () => {
+    await put(made(code("one", "mine"), ...first.cells.slice(1)));
+    course.write("lib/package.json", '{ "version": "9.0.0" }');
+    expect(sources(await get())).toEqual(["mine", "2", "3"]);
+    course.write(path, formatNotebook(second));
+    expect(await get()).toMatchObject({ message: expect.stringContaining("start it again") });
+    expect(onDisk(`.distlab/${path}`)).not.toContain("2 + 0");
+    await server.close();
+    server = await serve(course);
+    expect(sources(await get())).toEqual(["mine", "2 + 0", "4"]);
+  });
+
+  it("has no false conflict after an earlier server recorded a wrong base", async () => {
+    await put(first);
+    const basePath = `.distlab/${path}.base.json`;
+    course.write(basePath, JSON.stringify({ file: JSON.parse(onDisk(basePath)).file, cells: { two: "wrong" } }));
+    await get();
+    course.write(path, formatNotebook(second));
+    expect(sources(await get())).toEqual(["1", "2 + 0", "4"]);
+  });
+
   it("refuses a save that is based on the old one, whether there is a copy or not", async () => {
     const { hash } = await get();
     course.write(path, formatNotebook(second));

@@ -1,4 +1,4 @@
-/** A correction arrives and stays: in a cell's metadata, and after an old tab's save, a reset or an import. */
+/** A correction arrives and stays: in a cell's metadata, and after a reset or an import. */
 import { cpSync, mkdtempSync, readFileSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -58,7 +58,7 @@ test("a cell that was run gets the course's new metadata, such as a prediction's
 });
 
 test.each(["clone", "archive"] as const)(
-  "%s: after an open tab has saved the old chapter, the next update corrects it again",
+  "%s: an old chapter that was saved over the new one stays until it is reset",
   { tags: "long" },
   async (kind) => {
     const { folder, update } = await copyBeforeCorrection(kind);
@@ -66,8 +66,9 @@ test.each(["clone", "archive"] as const)(
     const tab = readFileSync(chapterIn(folder), "utf8");
     await update();
     write(chapterIn(folder), tab);
-    expect([await update(), await update()]).toEqual([1, 0]);
-    expect(sourcesAt(chapterIn(folder)).toSorted()).toEqual([...corrected, "mine"].toSorted());
+    expect([await update(), readFileSync(chapterIn(folder), "utf8")]).toEqual([0, tab]);
+    await resetChapter(foldersOf(folder), name);
+    expect(sourcesAt(chapterIn(folder))).toEqual(corrected);
   },
 );
 

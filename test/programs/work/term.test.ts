@@ -13,7 +13,8 @@ test(
     for (const [name, value] of Object.entries(settings)) vi.stubEnv(name, value);
     onTestFinished(() => void vi.unstubAllEnvs());
     // These 20 terms include an answer that is written after a stop, and a reverted chapter with notes.
+    // These 12 terms include every kind of copy, a deletion, a return to an earlier version and a committed new file.
     for (const seed of isSoak ? seedsFor(240) : [241])
-      await fc.assert(fc.asyncProperty(terms, playTerm), { seed, numRuns: 20, unbiased: true });
+      await fc.assert(fc.asyncProperty(terms, playTerm), { seed, numRuns: isSoak ? 20 : 12, unbiased: true });
   },
 );

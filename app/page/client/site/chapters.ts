@@ -43,6 +43,8 @@ const browserCopies: ChapterCopyStorage = {
     const copies = new Map([[copyPathOf(name), { text: copy, at: new Date().toISOString() }]]);
     await writeCopies(copies, { [`notebooks/${name}`]: base });
   },
+  writeBase,
+  readReleases: async (chapter) => [...(await import("../../model/releases")).releasedVersionsOf(chapter).values()],
   async backUp(name) {
     const copy = await (await readersStore()).read(copyPathOf(name));
     return copy === null ? null : backUpNotebook(`notebooks/${name}`, copy);

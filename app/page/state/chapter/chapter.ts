@@ -10,6 +10,8 @@ import type { Command } from "../../keys";
 import type { WhatIfAnswer, WhatIfRequest } from "../../../../lib/what-if/messages";
 import { changedControls, controlsIn } from "../../model/control";
 import { runNamesIn, outputAnnouncement } from "../../../notebook/display";
+import { otherVersionOf } from "../../../notebook/merge";
+import type { Cell } from "../../../notebook/notebook";
 import { isPredictionCell } from "../../../notebook/prediction";
 import * as operations from "../../model/operations";
 import { suspendIdleWorkDuring } from "../../lazy-render";
@@ -41,6 +43,8 @@ export interface ReportSubject {
   /** The exercise's id and the reader's code, if the report is about an exercise. */
   readonly answer?: { readonly id: string; readonly text: string };
 }
+
+export const conflictLinkLabel = "Go to the two versions";
 
 let noticeCount = 0;
 /** More notices at once would cover the chapter's text. */
@@ -112,7 +116,7 @@ export class OpenChapter {
       onSettled: () => void this.freshness.endRedraw(),
       abortDependent: (changedIds) => this.runner.supersede(this.freshness.withDependents(changedIds)),
     });
-    this.saver = new Saver(path, this.document, (sentence) => this.notify(sentence));
+    this.saver = new Saver(path, this.document, (sentence, { cells }) => this.notifyOfMerge(sentence, cells));
     this.progress = new Progress(id, hasCourseApi);
   }
 
@@ -201,6 +205,18 @@ export class OpenChapter {
     if (durationMs !== undefined) setTimeout(() => this.dismiss(id), durationMs);
   }
 
+  /** Shows a notice, which leads to the first of these cells that has two versions. */
+  notifyOfMerge(text: string, cells: readonly Cell[]): void {
+    const conflict = cells.find((cell) => otherVersionOf(cell) !== null);
+    this.notify(text, conflict && { label: conflictLinkLabel, act: () => this.goTo(conflict.id) });
+  }
+
+  /** Selects a cell and scrolls to it, also in a folded section. The browser's Back button returns. */
+  goTo(cell: string): void {
+    pushAnchor(this.id, { cell });
+    this.document.select(cell);
+  }
+
   /** Copies a link to a cell, or to its changed run. */
   async copyLink(cell: string, whatIf?: WhatIf): Promise<void> {
     await withClipboard(async (copy) => (await import("../sharing/copy-link")).copyLink(this, copy, cell, whatIf));
@@ -226,10 +242,7 @@ export class OpenChapter {
     const cells = count === 1 ? "One cell was" : `${count} cells were`;
     this.notify(`${cells} not run, because a cell before failed.`, {
       label: "Go to the error",
-      act: () => {
-        pushAnchor(this.id, { cell: failedId });
-        this.document.select(failedId);
-      },
+      act: () => this.goTo(failedId),
     });
   }
 

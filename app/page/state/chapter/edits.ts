@@ -19,7 +19,9 @@ export class Edits {
   readonly #marks = signal<ReadonlyMap<string, EditMark>>(new Map());
   /** The marks of edited cells and of the results that depend on them, by cell id. */
   readonly marks: ReadonlySignal<ReadonlyMap<string, EditMark>> = this.#marks;
-  #original: Notebook | null = null;
+  readonly #original = signal<Notebook | null>(null);
+  /** The course's text; null until it has been loaded. */
+  readonly original: ReadonlySignal<Notebook | null> = this.#original;
 
   constructor(
     /** The chapter's id. */
@@ -38,7 +40,7 @@ export class Edits {
   }
 
   async #update(notebook: Notebook): Promise<void> {
-    const original = (this.#original ??= readNotebook(await courseText(this.id)));
+    const original = (this.#original.value ??= readNotebook(await courseText(this.id)));
     // The analysis is loaded on demand, since reading alone does not need it.
     const marks = haveSameText(notebook, original)
       ? new Map<string, EditMark>()

@@ -18,8 +18,8 @@ export class Saver {
   constructor(
     readonly path: string,
     readonly document: ChapterDocument,
-    /** Notifies the reader of a merge or a restored draft. */
-    readonly notify: (sentence: string) => void,
+    /** Notifies the reader of a merge or a restored draft, which gave this notebook. */
+    readonly notify: (sentence: string, notebook: Notebook) => void,
   ) {
     this.#file = new SyncedFile(path, document.notebook, {
       contentOf: ({ notebook }: contents.StoredNotebook) => notebook,
@@ -68,7 +68,7 @@ export class Saver {
         const [mine, theirs] = conflictMode === "first" ? [draftNotebook, current] : [current, draftNotebook];
         this.document.notebook.value = merge(draft.base, mine, theirs).notebook;
         const origin = conflictMode === "first" ? "your last visit" : "another tab";
-        this.notify(`Unsaved text from ${origin} has been restored.`);
+        this.notify(`Unsaved text from ${origin} has been restored.`, this.document.notebook.peek());
         // Remove the orphaned draft only once this tab has stored its own.
         if (!this.#file.storeDraft()) continue;
       }
@@ -79,7 +79,7 @@ export class Saver {
   /** Shows the notice that a course update left in a notebook, and returns the notebook without that notice. */
   #showUpdateNotice(loaded: Notebook): Notebook {
     const { notebook, news } = takeNotebookNotice(loaded);
-    if (news !== null) this.notify(news);
+    if (news !== null) this.notify(news, notebook);
     return notebook;
   }
 
@@ -89,6 +89,7 @@ export class Saver {
     if (conflicts.length > 0) {
       this.notify(
         "This chapter was also changed in another place. Where a cell was changed in both, you see both versions.",
+        merged,
       );
     }
     return merged;

@@ -6,7 +6,10 @@ import type { JSX } from "preact";
 import { otherVersionOf, withoutConflictMark, withRejectedText } from "../../../notebook/merge";
 import type { Cell } from "../../../notebook/notebook";
 import { updateCell, remove } from "../../model/operations";
-import type { OpenChapter } from "../../state/chapter/chapter";
+import { conflictLinkLabel, type OpenChapter } from "../../state/chapter/chapter";
+import { lazyComponent } from "../common/lazy-component";
+
+const ConflictDetails = lazyComponent(async () => (await import("./conflict-details")).ConflictDetails);
 
 export function MergeConflict({ chapter, cell }: { chapter: OpenChapter; cell: Cell }): JSX.Element {
   const { document } = chapter;
@@ -35,19 +38,22 @@ export function MergeConflict({ chapter, cell }: { chapter: OpenChapter; cell: C
   const keepOther = (): void =>
     resolveConflict({ source, kind, outputs, executionCount }, document.cell(originalId)?.source ?? "");
   const keepMine = (): void => resolveConflict({}, source);
+  const choose = (keep: () => void) => (): void => {
+    keep();
+    for (const { id, action } of chapter.notices.peek()) if (action?.label === conflictLinkLabel) chapter.dismiss(id);
+    if (document.cells.some((other) => otherVersionOf(other) !== null))
+      chapter.notifyOfMerge("Another cell has two versions.", document.cells);
+  };
   return (
     <div class="other-version" role="group" aria-label="Two versions of this cell">
-      <p>
-        The cell above was also changed in another place. This is the other version. The menu of the cell above can open
-        the version that you do not keep.
-      </p>
-      <button type="button" class="small" onClick={keepMine}>
+      <ConflictDetails chapter={chapter} cell={cell} />
+      <button type="button" class="small" onClick={choose(keepMine)}>
         Keep the version above
       </button>
-      <button type="button" class="small" onClick={keepOther}>
+      <button type="button" class="small" onClick={choose(keepOther)}>
         Keep this version
       </button>
-      <button type="button" class="small" onClick={keepBoth}>
+      <button type="button" class="small" onClick={choose(keepBoth)}>
         Keep both
       </button>
     </div>

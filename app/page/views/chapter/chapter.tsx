@@ -90,7 +90,7 @@ function Cells({ chapter }: { chapter: OpenChapter }): JSX.Element {
         return (
           <Fragment key={`deeper ${entry.key}`}>
             {endOfStepAt(entry)}
-            <Deeper section={section}>
+            <Deeper chapter={chapter} section={section}>
               {cellEntries.slice(entry.position, entry.position + section.cells.length).map(renderOrHold)}
             </Deeper>
           </Fragment>

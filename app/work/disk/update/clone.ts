@@ -1,13 +1,15 @@
-/** Updates a clone: the files change as in every update, and then its branch moves to the teacher's commit. */
+/** Updates a clone: the files change as in every update, and its branch moves forward or gets a merge commit. */
 import { existsSync } from "node:fs";
 import { lstat } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import { Checkout } from "../../../course/git";
-import { manifestOf } from "../handout-files";
-import { applyUpdate, type Say } from "./apply";
-import { History } from "./history";
+import { Checkout, type TreeEntry } from "../../../course/git";
+import { applyChanges, type Say } from "./apply";
 import { updateFolder, UpdateError } from "./journal";
+import { baseOf, isOnlyRun, mergeFile, type Change } from "./merge-file";
 import { filesAt } from "./new-files";
+
+/** Later updates find their merge commits by this text, so it must not change. */
+const mergeSubject = "Merge the newest course (distlab update)";
 
 /**
  * Fetches the newest course. No file of the course changes.
@@ -62,57 +64,98 @@ async function publishedCommits(git: Checkout): Promise<readonly [string, ...str
   return [newest, ...new Set([...fetched, cloned ?? newest])];
 }
 
-/** Brings a clone to the commit that was fetched. @returns the number of changed files */
+/** The teacher's commit that the branch last got; null if the two histories have nothing in common. */
+async function lastReceived(git: Checkout, head: string, published: readonly string[]): Promise<string | null> {
+  const basesOf = async (commit: string): Promise<readonly string[]> =>
+    (await git.tryRun("merge-base", "--all", commit, ...published))?.split("\n") ?? [];
+  const bases = await basesOf(head);
+  if (bases.includes(head)) return head;
+  // After a rewritten history, the branch also has commits that the teacher took back. The last merge tells them apart.
+  const options = ["-1", "--topo-order", "--merges", "--parents", "--fixed-strings", `--grep=${mergeSubject}`];
+  const [merge = "", , merged] = (await git.run("rev-list", ...options, head, "--not", ...published, "--")).split(" ");
+  const earlierBases = merged === undefined ? [] : await basesOf(merge);
+  return bases.find((base) => !earlierBases.includes(base)) ?? merged ?? null;
+}
+
+/** Gives a clone the changes that were fetched. @returns the number of changed files */
 export async function updateClone(course: string, branch: string, say: Say): Promise<number> {
   const git = new Checkout(course);
   if ((await git.tryRun("symbolic-ref", "--short", "HEAD")) !== branch)
     throw new UpdateError(`the update began on the branch ${branch}`, `Go back to it: git switch ${branch}`);
   const published = await publishedCommits(git);
   const [to, head] = [published[0], await git.run("rev-parse", "HEAD")];
-  // The teacher's commit that the learner last got. Any commits after it are the learner's.
-  const from = await git.tryRun("merge-base", head, ...published);
-  const history = await History.of(git, published);
+  const from = (await lastReceived(git, head, published)) ?? (await git.with({ input: "" }).run("mktree"));
+  if (from === to) return 0;
   const scratch = join(course, updateFolder);
-  const changedPaths = new Set(
-    (await Promise.all([...new Set([from ?? head, head])].map((commit) => git.changedPaths(commit, to)))).flat(),
-  );
-  // An interrupted update may have written files of a commit that has been taken back since.
-  for (const path of await git.uncommittedPaths()) changedPaths.add(path);
-  const known = new Set(history.paths());
-  const paths = [...changedPaths].filter((path) => known.has(path)).toSorted();
-  const oldFiles = from === null ? [] : await filesAt(git, from, paths, scratch);
-  const files = await filesAt(git, to, paths, scratch);
-  const newPaths = new Set(files.map(({ path }) => path));
-  const old = manifestOf(oldFiles);
-  const removed = paths.filter((path) => !newPaths.has(path));
-  const adviceFor = (path: string): string => `rename yours and run git restore ${path}`;
-  const { changed } = await applyUpdate({ course, scratch, old, files, removed, history, adviceFor }, say);
-  if (from === to) return changed;
+  const entries = await git.changedEntries(from, to);
+  const paths = entries.map(({ path }) => path);
+  const [before, after] = [await filesAt(git, from, paths, scratch), await filesAt(git, to, paths, scratch)];
+  const changes = paths
+    .filter((path) => before.has(path) || after.has(path))
+    .map((path): Change => {
+      const { bytes: content = null, mode } = after.get(path) ?? {};
+      return { path, base: baseOf(before.get(path)?.bytes), content, mode };
+    });
+  const changed = await applyChanges(course, changes, say);
   await requireIdleGit(git);
-  if (from !== head)
-    say(`Your own commits are on the branch ${await saveCommits(git)}. What they changed is here, but not committed.`);
-  await git.run("reset", "--quiet", to, "--");
-  await checkOutLinks(git, changedPaths);
+  const incoming = from === head ? entries : await mergeEntries(git, from, head, entries, changes);
+  const commit = from === head ? to : await commitMerge(git, head, to, incoming);
+  // An edited file that the course has removed stays tracked.
+  const isKept = ({ path, mode }: TreeEntry): boolean =>
+    Number(mode) === 0 && before.has(path) && existsSync(join(course, path));
+  await stage(git, incoming.filter((entry) => !isKept(entry)));
+  await checkOutLinks(git, incoming);
+  await git.tryRun("update-index", "-q", "--refresh");
+  // The branch moves last: until then, repeating the update finds the same changes.
+  await git.run("update-ref", "-m", "distlab update", "HEAD", commit, head);
+  if (commit !== to) say(`Your own commits stay on ${branch}, and a new commit merges the course into them.`);
   return changed;
 }
 
-/** Puts the learner's commits on a branch, unless an interrupted update has done so. @returns the branch's name */
-async function saveCommits(git: Checkout): Promise<string> {
-  const head = await git.run("rev-parse", "HEAD");
-  for (let number = 1; ; number += 1) {
-    const branch = number === 1 ? "my-work" : `my-work-${number}`;
-    const commit = await git.tryRun("rev-parse", "--verify", `refs/heads/${branch}`);
-    if (commit === null) await git.run("branch", "--no-track", branch, head);
-    if (commit === null || commit === head) return branch;
+/** The course's changes as they apply to the person's last commit. What is not committed stays out of them. */
+async function mergeEntries(
+  git: Checkout,
+  from: string,
+  head: string,
+  entries: readonly TreeEntry[],
+  changes: readonly Change[],
+): Promise<readonly TreeEntry[]> {
+  const scratch = join(git.folder, updateFolder);
+  const ownIds = new Map((await git.changedEntries(from, head)).map(({ path, id }) => [path, id]));
+  const merged = entries.filter(({ path }) => !ownIds.has(path));
+  const contested = entries.filter(({ path, id }) => ownIds.has(path) && ownIds.get(path) !== id);
+  const committed = await filesAt(git, head, contested.map(({ path }) => path), scratch);
+  for (const entry of contested) {
+    const [mine, change] = [committed.get(entry.path)?.bytes, changes.find(({ path }) => path === entry.path)];
+    if (mine === undefined || change === undefined) continue;
+    const result = isOnlyRun(change, mine) ? change : await mergeFile(change, mine, scratch);
+    if (result === null) continue;
+    const { content: input } = result;
+    const id = input && (await git.with({ input }).run("hash-object", "-w", "--stdin", `--path=${entry.path}`));
+    merged.push({ ...entry, id: id ?? entry.id });
   }
+  return merged;
 }
 
-/** Lets git write the symbolic links among these paths, where no file is in the way. */
-async function checkOutLinks(git: Checkout, paths: ReadonlySet<string>): Promise<void> {
-  for (const [, path = ""] of (await git.run("ls-files", "--stage", "-z")).matchAll(
-    /(?:^|\0)120000 [^\t]+\t([^\0]+)/g,
-  )) {
+async function stage(git: Checkout, entries: readonly TreeEntry[]): Promise<void> {
+  const input = entries.map(({ mode, id, path }) => `${mode} ${id}\t${path}\0`).join("");
+  await git.with({ input }).run("update-index", "-z", "--index-info");
+}
+
+/** Makes the commit that has `head`'s files with these changes, without moving a branch. */
+async function commitMerge(git: Checkout, head: string, to: string, entries: readonly TreeEntry[]): Promise<string> {
+  const merging = git.with({ index: join(git.folder, updateFolder, `index-${process.pid}`) });
+  await merging.run("read-tree", head);
+  await stage(merging, entries);
+  const commit = ["commit-tree", await merging.run("write-tree"), "-p", head, "-p", to, "-m", mergeSubject];
+  // Git may not know the person's name on this machine.
+  return (await git.tryRun(...commit)) ?? git.run("-c", "user.name=distlab", "-c", "user.email=distlab@localhost", ...commit);
+}
+
+/** Lets git write the symbolic links among these entries, where no file is in the way. */
+async function checkOutLinks(git: Checkout, entries: readonly TreeEntry[]): Promise<void> {
+  for (const { path } of entries.filter(({ mode }) => mode === "120000")) {
     const entry = await lstat(join(git.folder, path)).catch(() => null);
-    if (paths.has(path) && (entry?.isSymbolicLink() ?? true)) await git.run("checkout-index", "--force", "--", path);
+    if (entry?.isSymbolicLink() ?? true) await git.run("checkout-index", "--force", "--", path);
   }
 }

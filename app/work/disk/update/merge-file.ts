@@ -3,61 +3,98 @@ import { isUtf8 } from "node:buffer";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Checkout } from "../../../course/git";
-import { changedCellsSince, digestsOfCell, type ChapterDigests } from "../../chapter-digests";
+import { describeConflicts } from "../../../notebook/conflicts";
+import { changedCellsSince, type ChapterDigests } from "../../chapter-digests";
 import { mergeChapterUpdate, serialiseNotebook } from "../../merge-chapter";
 import { chapterDigestsOf, isChapterAt, parseChapter } from "../chapter-file";
 import { toUnixLineEndings } from "../files";
 import { versionOf } from "../replace";
-import type { Manifest } from "../handout-files";
 
-/**
- * A chapter's merge base: the version that the learner last got, unless an earlier one has more of the learner's cells,
- * as after a save from a tab that was left open. A cell that has the text of any published version is unedited, too.
- * Such cells come from an update that was cut off.
- * @param versions the chapter's published versions, newest first
- */
-export function chapterBase(path: string, mine: Buffer, old: Manifest, versions: readonly Buffer[]): ChapterDigests {
-  const myDigests = chapterDigestsOf(mine);
-  const sharedIds = (digests: ChapterDigests): string[] =>
-    Object.keys(digests.cells).filter((id) => digestsOfCell(digests, id).text === digestsOfCell(myDigests, id).text);
-  const chapters = versions.filter((version) => isChapterAt(path, version));
-  const published = chapters.map((version) => chapterDigestsOf(version));
-  const lastGot = chapters.findIndex((version) => versionOf(version) === old.files[path]);
-  let base = published[lastGot] ?? { file: "", cells: old.chapters?.[old.files[path] ?? ""] ?? {} };
-  for (const earlier of lastGot < 0 ? [] : published.slice(lastGot + 1))
-    if (sharedIds(earlier).length > sharedIds(base).length) base = earlier;
-  const cells = { ...base.cells };
-  const uneditedIds = new Set(sharedIds(base));
-  for (const digests of published)
-    for (const id of sharedIds(digests).filter((shared) => !uneditedIds.has(shared))) {
-      cells[id] = digests.cells[id]!;
-      uneditedIds.add(id);
-    }
-  return { file: "", cells };
+/** The version of a file that a copy last got from the course. */
+export interface Base {
+  readonly version: string;
+  /** Missing if the file is unedited, or if the teacher has rewritten the history that had it. */
+  readonly content?: Buffer | undefined;
+  /** A chapter's digests, which stand in for a missing content. */
+  readonly cells?: ChapterDigests["cells"] | undefined;
 }
 
-/** Whether a chapter differs from its base in nothing but what running and saving it changes. */
-export const wasOnlyRun = (base: ChapterDigests, mine: Buffer): boolean =>
-  changedCellsSince(base, chapterDigestsOf(mine)).edited.length === 0;
+export const baseOf = (content: Buffer | null | undefined): Base | null =>
+  content ? { version: versionOf(content), content } : null;
+
+/** A file that the course has changed since a copy's last update. */
+export interface Change {
+  readonly path: string;
+  /** Null for a new file. */
+  readonly base: Base | null;
+  /** Null for a file that the course has removed. */
+  readonly content: Buffer | null;
+  readonly mode: number | undefined;
+}
+
+interface MergedFile {
+  readonly content: Buffer | null;
+  /** Says what has happened, given the place of the person's earlier version. */
+  readonly describe: (backup: string) => string;
+}
+
+/** The files of the course's programs. These must fit each other, or else no command runs. */
+const programPattern = /^(?:(?:lib|app|test)\/|(?:package|package-lock|tsconfig|handout)\.json$)/;
+
+export const isAnswer = (path: string): boolean => path.startsWith("exercises/");
+
+const chapterBase = ({ path, base }: Change): ChapterDigests =>
+  base?.content !== undefined && isChapterAt(path, base.content)
+    ? chapterDigestsOf(base.content)
+    : { file: "", cells: base?.cells ?? {} };
+
+/** Whether a file is a chapter that differs from its base in nothing but what running and saving it changes. */
+export const isOnlyRun = (change: Change, mine: Buffer): boolean =>
+  isChapterAt(change.path, mine) && changedCellsSince(chapterBase(change), chapterDigestsOf(mine)).edited.length === 0;
+
+/**
+ * What takes the place of a person's version, in the folder and in their commits alike. Null if it stays.
+ * @param scratch a folder for temporary files
+ */
+export async function mergeFile(change: Change, mine: Buffer, scratch: string): Promise<MergedFile | null> {
+  const { path, base, content: theirs } = change;
+  if (isAnswer(path)) return null;
+  if (theirs !== null && isChapterAt(path, mine) && isChapterAt(path, theirs))
+    return withBothEdits(mergeChapter(chapterBase(change), mine, theirs));
+  // Lines that merge cleanly can still make a notebook or a lock file invalid.
+  if (theirs !== null && base?.content !== undefined && !/\.ipynb$|^(?:package-lock|handout)\.json$/.test(path)) {
+    const content = await mergeLines(base.content, mine, theirs, scratch);
+    if (content !== null) return withBothEdits({ content, remarks: [] });
+  }
+  if (!programPattern.test(path)) return null;
+  const reason = theirs === null ? "no longer has this file" : "needs its own version";
+  return { content: theirs, describe: (backup) => `the course ${reason}; yours is in ${backup}` };
+}
+
+const withBothEdits = ({ content, remarks }: ReturnType<typeof mergeChapter>): MergedFile => ({
+  content,
+  describe: (backup) =>
+    [`has your edits and the course's. Your earlier version is in ${backup}`, ...remarks].join("\n    "),
+});
 
 const sideOf = (file: Buffer) => ({ notebook: parseChapter(file), digests: chapterDigestsOf(file) });
 
-/** Merges cell by cell. A cell that both sides changed is a conflict, and appears in both versions. */
+/** Merges cell by cell. The `remarks` name the cells that both sides changed. */
 export function mergeChapter(
   base: ChapterDigests,
   mine: Buffer,
   theirs: Buffer,
-): { content: Buffer; conflictCount: number } {
+): { content: Buffer; remarks: readonly string[] } {
   const merged = mergeChapterUpdate(base, sideOf(mine), sideOf(theirs));
-  if (merged === null) return { content: theirs, conflictCount: 0 };
-  return { content: Buffer.from(serialiseNotebook(merged.notebook)), conflictCount: merged.conflicts };
+  if (merged === null) return { content: theirs, remarks: [] };
+  return { content: Buffer.from(serialiseNotebook(merged.notebook)), remarks: [...merged.remarks, ...describeConflicts(merged.notebook.cells)] };
 }
 
 /**
  * Merges line by line. Null if the two sides changed the same lines, or if a version is not UTF-8 text.
  * @param scratch a folder for temporary files
  */
-export async function mergeLines(base: Buffer, mine: Buffer, theirs: Buffer, scratch: string): Promise<Buffer | null> {
+async function mergeLines(base: Buffer, mine: Buffer, theirs: Buffer, scratch: string): Promise<Buffer | null> {
   const sides = { mine, base, theirs };
   if (!Object.values(sides).every((side) => isUtf8(side))) return null;
   for (const [name, side] of Object.entries(sides)) await writeFile(join(scratch, name), toUnixLineEndings(side));

@@ -29,7 +29,7 @@ export async function repairOlderUpdate(
   const git = new Checkout(course);
   const isMerged = (await git.tryRun("merge-base", "--is-ancestor", to, "HEAD")) !== null;
   const isRolledBack = !isMerged && (await git.run("rev-parse", "HEAD")) === from;
-  const incoming = isRolledBack ? await git.changedPaths(from, to) : [];
+  const incoming = isRolledBack ? (await git.changedEntries(from, to)).map(({ path }) => path) : [];
   for (const path of new Set([...moved, ...incoming])) {
     const aside = await readIfPresent(join(asideFolder, path));
     // After the merge, a chapter's edits are in the learner's copy, and a changed package-lock.json is obsolete.

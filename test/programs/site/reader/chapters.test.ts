@@ -103,7 +103,7 @@ test("what was only run is brought to the new version without a notebook of its 
   const second = await visit("v2", newer, first);
   const { texts, news } = await open(second);
   expect(texts).toEqual(newer);
-  expect(news).toMatch(/as you left them\.$/);
+  expect(news).toMatch(/keeps your work\.$/);
   expect(await ownNotebooks(second)).toEqual([]);
 });
 

@@ -42,7 +42,7 @@ const { outputFiles } = buildSync({
 const load = compileFunction(outputFiles[0]!.text, ["module", "require", "console"]);
 
 const writingCalls = new Set(["open", "writeFile", "rename", "rm", "rmdir", "unlink", "mkdir", "chmod", "symlink"]);
-const writingGit = /^(?:clone|fetch|merge|reset|checkout|checkout-index|branch|update-ref)$/;
+const writingGit = /^(?:clone|fetch|merge|reset|checkout|checkout-index|branch|update-ref|update-index|commit-tree)$/;
 
 function isWrite(name: string, [first, second]: readonly unknown[]): boolean {
   if (name === "execFile") return (second as string[]).some((word) => writingGit.test(word));

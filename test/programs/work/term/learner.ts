@@ -1,17 +1,22 @@
-/** A learner who works in a copy of the handout and remembers what they wrote, and the two properties of a term. */
+/** A learner, or a teacher with a class, who works in a copy and remembers what they did; and the properties of a term. */
 import { cpSync, existsSync, readFileSync, rmSync } from "node:fs";
 import { basename, join, relative } from "node:path";
 import { expect } from "vitest";
+import { writeHandout } from "../../../../app/grade/portable/handout";
 import { distlab, type Stop } from "./commands";
 import { git, pick, write, type Teacher } from "./teacher";
 
-export const copies = ["clone", "clone, spelled differently", "own repository", "archive"] as const;
+export const copies = ["clone", "clone, spelled differently", "teacher's clone", "own repository", "archive"] as const;
 export const activities = [
   "answer",
   "note in the page",
   "note in Jupyter",
   "run in Jupyter",
   "edit",
+  "delete",
+  "go back",
+  "add file",
+  "move cell",
   "commit",
 ] as const;
 
@@ -31,9 +36,16 @@ export class Learner {
   /** What the learner wrote, and in which file. */
   private texts: { readonly path: string; readonly text: string }[] = [];
   private readonly editedCells = new Set<string>();
+  private readonly reordered = new Set<string>();
   private printed = "";
   private count = 0;
-  private hasCommitted = false;
+  private lastOwnCommit: string | null = null;
+  private readonly ownFiles: string[] = [];
+  /** The files that were deleted, or taken back to an earlier version. */
+  private readonly decided = new Set<string>();
+  /** The teacher's files at the start and at each finished update, and at each update that has begun since. */
+  private readonly received: Record<string, string>[];
+  private offered: Record<string, string>[] = [];
   /** The commit from which the copy was made, until its first update. */
   private firstCommit: string | null;
 
@@ -44,8 +56,9 @@ export class Learner {
   ) {
     this.folder = join(top, "learner");
     this.known = Object.keys(teacher.files());
+    this.received = [teacher.files()];
     this.firstCommit = git(teacher.repository, "rev-parse", "HEAD");
-    if (kind.startsWith("clone")) {
+    if (kind.includes("clone")) {
       git(top, "clone", "-q", "--template=", teacher.repository + (kind === "clone" ? "" : "/"), "learner");
       return;
     }
@@ -72,12 +85,19 @@ export class Learner {
   private commit(): void {
     git(this.folder, "add", "-A");
     git(this.folder, "commit", "-q", "--allow-empty", "-m", "my work");
-    this.hasCommitted = true;
+    this.lastOwnCommit = git(this.folder, "rev-parse", "HEAD");
   }
 
   async work(activity: (typeof activities)[number], which: number): Promise<void> {
     const text = `MINE ${(this.count += 1)}.`;
     if (activity === "commit") return this.kind === "archive" ? undefined : this.commit();
+    if (activity === "delete" || activity === "go back") return this.decide(activity, which);
+    if (activity === "add file") {
+      const path = `${pick(["lib", "docs"], which)}/mine-${this.count}.ts`;
+      this.ownFiles.push(path);
+      this.texts.push({ path, text });
+      return write(this.at(path), text);
+    }
     const pattern = activity === "answer" ? /^exercises/ : activity === "edit" ? /^README|^lib/ : /^notebooks/;
     const paths = this.known.filter((path) => pattern.test(path) && existsSync(this.at(path)));
     if (paths.length === 0) return;
@@ -88,7 +108,24 @@ export class Learner {
     } else if (activity === "note in the page") {
       const copy = (await this.run(["save", basename(path)])).path;
       if (copy !== null) this.save(relative(this.folder, copy), which, text);
+    } else if (activity === "move cell") {
+      const notebook = notebookAt(this.at(path));
+      this.reordered.add(path);
+      notebook.cells.push(notebook.cells.shift()!);
+      write(this.at(path), JSON.stringify(notebook));
     } else this.save(path, which, activity === "note in Jupyter" ? text : null);
+  }
+
+  private decide(activity: "delete" | "go back", which: number): void {
+    const earlier = pick(this.received, which);
+    const paths = this.known.filter((path) => path !== ".gitignore" && existsSync(this.at(path)));
+    const candidates = paths.filter((path) => activity === "delete" || (path in earlier && earlier[path] !== this.read(path)));
+    if (candidates.length === 0) return;
+    const path = pick(candidates, which);
+    if (activity === "delete") rmSync(this.at(path));
+    else write(this.at(path), earlier[path]!);
+    this.decided.add(path);
+    this.texts = this.texts.filter((text) => text.path !== path);
   }
 
   /** Saves a chapter after a run, as Jupyter does. A note goes into a cell that is there, or into a new one. */
@@ -111,9 +148,56 @@ export class Learner {
 
   async update(stop?: Stop): Promise<void> {
     this.known = [...new Set([...Object.keys(this.teacher.files()), ...this.known])];
-    if ((await this.run(["update"], stop)).isStopped) return;
+    this.offered.push(this.teacher.files());
+    const [before, tracked] = [this.contents(), this.git("ls-files").split("\n")];
+    const wasCommitted = this.offered.length === 1 && this.git("status", "--porcelain") === "";
+    const { isStopped, printed } = await this.run(["update"], stop);
+    if (isStopped) return;
+    if (this.hasUnknownSchedule()) {
+      this.decided.add("SCHEDULE.md");
+      before.delete("SCHEDULE.md");
+    }
+    this.checkOnlyNewsArrived(before, printed);
+    await this.checkGit(tracked.filter((path) => before.has(path) && this.read(path) !== null), wasCommitted);
     await this.checkTheRestIsTheTeachers();
+    const state = () => [this.contents(), this.read("handout.json"), this.git("status", "--porcelain=v2", "--branch")];
+    const afterFirst = state();
+    expect((await this.run(["update"])).printed, "a second update has news").toMatch(/^Fetching.*\nThis is the newest \w+\.$/);
+    expect(state(), "a second update changes something").toEqual(afterFirst);
     this.known = Object.keys(this.teacher.files());
+    this.received.push(this.teacher.files());
+    this.offered = [];
+  }
+
+  private git = (...args: string[]): string => (this.kind === "archive" ? "" : git(this.folder, ...args));
+  private contents = () => new Map([...this.teacher.paths, ...this.ownFiles].map((path) => [path, this.read(path)]));
+
+  /** What the course did not change is as the person left it, and what both changed is named. */
+  private checkOnlyNewsArrived(before: ReadonlyMap<string, string | null>, printed: string): void {
+    for (const [path, text] of before) {
+      const versions = [this.received.at(-1)!, ...this.offered].map((files) => files[path] ?? null);
+      if (new Set(versions).size === 1) expect(this.read(path), `${path} is not as the person left it`).toBe(text);
+      // A chapter that was only run needs no message.
+      else if (versions.length === 2 && !versions.includes(text) && (!path.endsWith(".ipynb") || text?.includes("MINE") !== false))
+        expect(printed, "both have changed a file").toContain(path);
+    }
+  }
+
+  /** Tracked files stay tracked, and so reach a teacher's class. Commits stay on their branch. */
+  private async checkGit(tracked: readonly string[], wasCommitted: boolean): Promise<void> {
+    if (this.kind === "teacher's clone") {
+      const out = `${this.folder}-class`;
+      await writeHandout(this.folder, out);
+      expect(tracked.filter((path) => !existsSync(join(out, path))), "the class lacks files").toEqual([]);
+    }
+    const nowTracked = this.git("ls-files").split("\n");
+    expect(tracked.filter((path) => !nowTracked.includes(path)), "files are no longer tracked").toEqual([]);
+    if (!this.kind.includes("clone")) return;
+    const [commit, commits] = [git(this.teacher.repository, "rev-parse", "HEAD"), this.git("rev-list", "HEAD")];
+    expect(commits, "the clone lacks the teacher's commit").toContain(commit);
+    if (this.lastOwnCommit === null) expect(commits.split("\n")[0]).toBe(commit);
+    else expect(commits, "a commit has left its branch").toContain(this.lastOwnCommit);
+    if (wasCommitted) expect(this.git("status", "--porcelain"), "committed work is uncommitted now").toBe("");
   }
 
   /** The learner's latest text is where they left it, or where a message said. */
@@ -128,20 +212,14 @@ export class Learner {
   /** Whatever the learner did not edit equals the teacher's. */
   private async checkTheRestIsTheTeachers(): Promise<void> {
     const files = this.teacher.files();
-    if (this.hasUnknownSchedule()) this.texts.push({ path: "SCHEDULE.md", text: "due" });
     for (const path of this.teacher.paths) {
+      if (this.decided.has(path)) continue;
       if (path.endsWith(".ipynb") && path in files) {
         this.checkCells(this.at(path), "in Jupyter");
         this.checkCells((await this.run(["open", basename(path)])).path!, "in the page");
-      } else if (!this.hasEdited(path))
+      } else if (!this.hasEdited(path) && !this.reordered.has(path))
         expect(this.read(path), `${path} is not the teacher's`).toBe(files[path] ?? null);
     }
-    if (!this.kind.startsWith("clone")) return;
-    const commit = git(this.teacher.repository, "rev-parse", "HEAD");
-    // If nothing new has come, the learner's commits stay on top of the teacher's.
-    const commits = git(this.folder, "rev-list", this.hasCommitted ? "HEAD" : "HEAD^!").split("\n");
-    expect(commits, "the clone is not at the teacher's commit").toContain(commit);
-    this.hasCommitted = commits[0] !== commit;
   }
 
   /**
@@ -151,7 +229,7 @@ export class Learner {
   private hasUnknownSchedule(): boolean {
     const commit = this.firstCommit;
     this.firstCommit = null;
-    if (commit === null || this.kind.startsWith("clone")) return false;
+    if (commit === null || this.kind.includes("clone")) return false;
     return !git(this.teacher.repository, "rev-list", "HEAD").includes(commit);
   }
 

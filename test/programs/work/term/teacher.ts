@@ -53,9 +53,11 @@ export class Teacher {
   private readonly published: Course[] = [];
   private count = 0;
 
-  constructor(private readonly top: string) {
+  /** @param isAuthor publishes the course itself, for other teachers, and not a handout */
+  constructor(private readonly top: string, isAuthor = false) {
     this.repository = join(top, "handout");
     git(top, "init", "-q", "--template=", "handout");
+    if (isAuthor) write(join(this.repository, ".git/info/exclude"), "handout.json\n");
   }
 
   /** The handout's files, by path. */

@@ -9,7 +9,7 @@ import { changes, Teacher, ways } from "./teacher";
 /** Git takes most of an update's time, so half of the stops come at one of its writes. */
 const stops = fc.oneof(
   fc.record({ among: fc.constant("all" as const), writes: fc.nat(30) }),
-  fc.record({ among: fc.constant("git's" as const), writes: fc.integer({ min: 1, max: 3 }) }),
+  fc.record({ among: fc.constant("git's" as const), writes: fc.integer({ min: 1, max: 7 }) }),
 );
 
 /** One to three actions of these kinds, each with a number that chooses its file or cell. */
@@ -23,7 +23,7 @@ const subsetOf = <Kind extends string>(kinds: readonly Kind[], percentOf: (kind:
     .map((draws) => kinds.filter((kind, index) => draws[index]! < percentOf(kind)))
     .filter((subset) => subset.length > 0);
 
-const commonActions = new Set(["cell", "stub", "revert", "answer", "note in the page"]);
+const commonActions = new Set(["cell", "stub", "revert", "answer", "note in the page", "commit"]);
 const chance = (kind: string): number => (commonActions.has(kind) ? 65 : 30);
 
 /** Swarm testing: a term uses only some kinds of actions, so that these meet often, and no fault hides another. */
@@ -43,7 +43,7 @@ export const terms = fc
       after: some(itsActivities),
     });
     return fc.record({
-      copy: fc.oneof(fc.constant("clone" as const), fc.constantFrom(...copies)),
+      copy: fc.oneof(fc.constantFrom("clone" as const, "teacher's clone" as const), fc.constantFrom(...copies)),
       weeks: fc.array(week, { minLength: 1, maxLength: 8 }),
     });
   });
@@ -57,7 +57,7 @@ type Term = typeof terms extends fc.Arbitrary<infer Value> ? Value : never;
 export async function playTerm({ copy, weeks }: Term): Promise<void> {
   const top = realpathSync(mkdtempSync(join(quickFolder, "distlab-term-")));
   try {
-    const teacher = new Teacher(top);
+    const teacher = new Teacher(top, copy === "teacher's clone");
     await teacher.publish("commit");
     const learner = new Learner(top, copy, teacher);
     for (const { way, before, stop, after, ...thisWeek } of weeks) {

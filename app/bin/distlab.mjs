@@ -11,7 +11,8 @@ const root = join(self, "../../..");
 const [command, ...args] = process.argv.slice(2);
 
 /** Installs and builds in another process, which prints its own errors. @returns whether the commands then start */
-const canStart = () => spawnSync(process.execPath, [self, "--version"], { stdio: ["ignore", "ignore", 2] }).status === 0;
+const canStart = () =>
+  spawnSync(process.execPath, [self, "--version"], { stdio: ["ignore", "ignore", 2] }).status === 0;
 
 if (command === "update" && !canStart()) {
   const updater = join(root, "app/dist/updater/main.mjs");

@@ -11,7 +11,10 @@ export const namesDeclaredIn = (cell: Cell): readonly string[] =>
 /** The names that a cell uses and does not declare. */
 export function namesNeededBy(cell: Cell): readonly string[] {
   const own = namesDeclaredIn(cell);
-  const used = statementsIn(cell).flatMap((statement) => [...statement.immediateUses.keys(), ...statement.deferredUses.keys()]);
+  const used = statementsIn(cell).flatMap((statement) => [
+    ...statement.immediateUses.keys(),
+    ...statement.deferredUses.keys(),
+  ]);
   return [...new Set(used)].filter((name) => !own.includes(name));
 }
 
@@ -57,18 +60,24 @@ export function consequencesOf(
     return uses.length === 0 ? [] : [{ text: describe(names), ids: [...new Set(uses.map(({ id }) => id))] }];
   };
   const ofVersion = (version: Cell, rival: Cell, label: string): Consequence[] => {
-    const onlyHere = namesDeclaredIn(version).filter((name) => !fromAbove.has(name) && !namesDeclaredIn(rival).includes(name));
+    const onlyHere = namesDeclaredIn(version).filter(
+      (name) => !fromAbove.has(name) && !namesDeclaredIn(rival).includes(name),
+    );
     const missing = namesNeededBy(version).filter(
       (name) => !fromAbove.has(name) && !mayBeBuiltIn(name) && !namesNeededBy(rival).includes(name),
     );
     return [
       ...usesOf(onlyHere, (names) => `Only ${label} has ${names}. Cells that need it: `),
-      ...(missing.length === 0 ? [] : [{ text: `No earlier cell declares ${missing.join(", ")}, which ${label} uses`, ids: [] }]),
+      ...(missing.length === 0
+        ? []
+        : [{ text: `No earlier cell declares ${missing.join(", ")}, which ${label} uses`, ids: [] }]),
     ];
   };
   const [upper, lower] = versions;
   const rivals = definitionsIn(lower);
-  const differing = [...definitionsIn(upper)].flatMap(([name, code]) => ((rivals.get(name) ?? code) === code ? [] : [name]));
+  const differing = [...definitionsIn(upper)].flatMap(([name, code]) =>
+    (rivals.get(name) ?? code) === code ? [] : [name],
+  );
   return [
     ...ofVersion(lower, upper, labels[1]),
     ...ofVersion(upper, lower, labels[0]),

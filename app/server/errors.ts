@@ -30,7 +30,11 @@ export const notFound = (message: string): HttpError => new HttpError(404, "not-
 export const conflict = (message: string, details: Readonly<Record<string, unknown>> = {}): HttpError =>
   new HttpError(409, "conflict", message, details);
 export const restartNeeded = (): HttpError =>
-  new HttpError(423, "restart-needed", "The course has been updated since this server started. Stop it with Ctrl-C, and start it again.");
+  new HttpError(
+    423,
+    "restart-needed",
+    "The course has been updated since this server started. Stop it with Ctrl-C, and start it again.",
+  );
 
 /** Converts a file system error to an HTTP error with a readable message; null for an unknown code. */
 export function fileErrorToHttp(error: unknown, path: string): HttpError | null {

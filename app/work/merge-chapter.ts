@@ -43,7 +43,8 @@ export function mergeChapterUpdate(base: ChapterDigests, mine: MergeSide, theirs
     const [ancestor, theirCell] = [base.sources?.[cell.id], theirCells.get(cell.id)];
     // In an open conflict, the learner's text does not descend from the base.
     const isOpen = mine.notebook.cells.some((other) => otherVersionOf(other) === cell.id);
-    const source = ancestor === undefined || theirCell === undefined || isOpen ? null : mergeCellLines(ancestor, cell, theirCell);
+    const source =
+      ancestor === undefined || theirCell === undefined || isOpen ? null : mergeCellLines(ancestor, cell, theirCell);
     if (source !== null) mergedSources.set(cell.id, source);
   }
   const myCells = mine.notebook.cells
@@ -51,7 +52,9 @@ export function mergeChapterUpdate(base: ChapterDigests, mine: MergeSide, theirs
     .map((cell) => ({ ...cell, source: mergedSources.get(cell.id) ?? cell.source }));
   const merged = merge(
     // A cell that was merged by lines is now an edit of the course's new version.
-    reconstructBase(base, mine, theirs, new Set(ran)).map((cell) => (mergedSources.has(cell.id) ? theirCells.get(cell.id)! : cell)),
+    reconstructBase(base, mine, theirs, new Set(ran)).map((cell) =>
+      mergedSources.has(cell.id) ? theirCells.get(cell.id)! : cell,
+    ),
     { ...mine.notebook, cells: withCoursesMoves(myCells, Object.keys(base.cells), [...theirCells.keys()]) },
     theirs.notebook,
     (other, chosen) => {
@@ -69,8 +72,14 @@ export function mergeChapterUpdate(base: ChapterDigests, mine: MergeSide, theirs
   const duplicateCount = merged.notebook.cells.length - cells.length;
   const remarks = [
     ...remarkOn([...mergedSources.keys()], "Your lines and the course's were merged in"),
-    ...remarkOn(contested.filter((id) => !(id in mine.digests.cells)), "The course has changed what you had deleted, so it is back:"),
-    ...remarkOn(contested.filter((id) => !theirCells.has(id)), "The course has removed what you had edited, and yours stays:"),
+    ...remarkOn(
+      contested.filter((id) => !(id in mine.digests.cells)),
+      "The course has changed what you had deleted, so it is back:",
+    ),
+    ...remarkOn(
+      contested.filter((id) => !theirCells.has(id)),
+      "The course has removed what you had edited, and yours stays:",
+    ),
   ];
   return { notebook: { ...merged.notebook, cells }, conflicts: merged.conflicts.length - duplicateCount, remarks };
 }
@@ -80,10 +89,16 @@ const remarkOn = (ids: readonly string[], opening: string): readonly string[] =>
 
 /** The ids of the base's cells that both sides have changed or removed, each in its own way. */
 export const contestedCells = (base: ChapterDigests, mine: ChapterDigests, theirs: ChapterDigests): readonly string[] =>
-  Object.keys(base.cells).filter((id) => new Set([base, mine, theirs].map((side) => digestsOfCell(side, id).text)).size === 3);
+  Object.keys(base.cells).filter(
+    (id) => new Set([base, mine, theirs].map((side) => digestsOfCell(side, id).text)).size === 3,
+  );
 
 /** If both sides have moved cells: the course's order, in which those that the learner moved keep their predecessors. */
-function withCoursesMoves(cells: readonly Cell[], baseIds: readonly string[], theirIds: readonly string[]): readonly Cell[] {
+function withCoursesMoves(
+  cells: readonly Cell[],
+  baseIds: readonly string[],
+  theirIds: readonly string[],
+): readonly Cell[] {
   const movedIn = (ids: readonly string[]): readonly string[] =>
     diffIndices(baseIds, ids).flatMap(({ buffer2Content }) => buffer2Content.filter((id) => baseIds.includes(id)));
   const myIds = cells.map(({ id }) => id);

@@ -53,7 +53,11 @@ export function parseMergeSide({ text, version }: ChapterText, digest: (text: st
 }
 
 /** The texts of a base's code cells, as far as the records of the releases have them. */
-async function releasedSources(name: string, base: ChapterDigests, storage: ChapterCopyStorage): Promise<Record<string, string>> {
+async function releasedSources(
+  name: string,
+  base: ChapterDigests,
+  storage: ChapterCopyStorage,
+): Promise<Record<string, string>> {
   const releases = await storage.readReleases(name.replace(/\.ipynb$/, "")).catch(() => []);
   const matches = releases
     .flatMap(({ cells }) => cells)

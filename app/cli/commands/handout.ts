@@ -33,7 +33,10 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .action(async (flags: Flags) => finish(await createHandout(flags, context)));
 }
 
-async function createHandout({ out, release = [], updatesFrom, dryRun: isDryRun = false }: Flags, context: Context): Promise<number> {
+async function createHandout(
+  { out, release = [], updatesFrom, dryRun: isDryRun = false }: Flags,
+  context: Context,
+): Promise<number> {
   const { root, cwd, out: terminal } = context;
   const { writeHandout } = await import("../../grade/portable/handout");
   const { parseReleases, warnOfLeftoverEdits } = await import("./publishing");
@@ -45,8 +48,14 @@ async function createHandout({ out, release = [], updatesFrom, dryRun: isDryRun 
     if (changes.length > 0)
       terminal.line(`These exercises differ from those in ${out}, which the class may have begun:`);
     for (const change of changes) terminal.line(`  ${change}`);
-    const { added, updated, removed, skipped } = await writeHandout(root, resolve(cwd, out), { releases, updatesFrom, isDryRun });
-    const listed = isDryRun ? { "Would add": added, "Would update": updated, "Would remove": removed } : { Removed: removed };
+    const { added, updated, removed, skipped } = await writeHandout(root, resolve(cwd, out), {
+      releases,
+      updatesFrom,
+      isDryRun,
+    });
+    const listed = isDryRun
+      ? { "Would add": added, "Would update": updated, "Would remove": removed }
+      : { Removed: removed };
     for (const [verb, paths] of Object.entries(listed)) for (const path of paths) terminal.line(`${verb} ${path}`);
     const changed = added.length + updated.length + removed.length;
     const solutions = releases.size === 0 ? "solutions" : "unreleased solutions";
@@ -54,7 +63,9 @@ async function createHandout({ out, release = [], updatesFrom, dryRun: isDryRun 
       `${formatCount(changed, "file")} ${isDryRun ? "would be " : ""}updated in ${out}, without ${solutions}, known mistakes or git history.`,
     );
     for (const [id, stage] of releases)
-      terminal.line(`  ${isDryRun ? "Would release" : "Released"}: ${id}${stage === Infinity ? "" : `, up to stage ${stage}`}`);
+      terminal.line(
+        `  ${isDryRun ? "Would release" : "Released"}: ${id}${stage === Infinity ? "" : `, up to stage ${stage}`}`,
+      );
     for (const path of skipped) terminal.line(`  ${path} was edited in the handout, and stays as it is.`);
     terminal.line(
       "Learners can still read the library (lib/) and the checks (test/exercises/). Both contain implementations of " +

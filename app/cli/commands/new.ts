@@ -29,8 +29,7 @@ export function define(command: Command, context: Context): void {
 async function createProject(folderArg: string, context: Context): Promise<void> {
   const targetPath = resolve(context.cwd, folderArg);
   const stats = statSync(targetPath, { throwIfNoEntry: false });
-  const existingFiles =
-    stats?.isDirectory() === true ? contentsOfFolder(targetPath) : [];
+  const existingFiles = stats?.isDirectory() === true ? contentsOfFolder(targetPath) : [];
   if (stats?.isDirectory() === false || existingFiles.length > 0) {
     const detail =
       existingFiles.length === 0 ? "" : `: it holds ${existingFiles[0]}${existingFiles.length > 1 ? " and more" : ""}`;

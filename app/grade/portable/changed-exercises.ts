@@ -39,7 +39,14 @@ function cellsAt(root: string, path: string): readonly Cell[] {
 function taskIn(cells: readonly Cell[], id: string): string {
   const above = cells.slice(0, cells.findIndex((cell) => exerciseOf(cell) === id) + 1);
   const texts = above.flatMap(({ kind, source }) => (kind === "markdown" ? [source] : []));
-  return texts.slice(Math.max(0, texts.findLastIndex((text) => /^#{1,3} /m.test(text)))).join("\n");
+  return texts
+    .slice(
+      Math.max(
+        0,
+        texts.findLastIndex((text) => /^#{1,3} /m.test(text)),
+      ),
+    )
+    .join("\n");
 }
 
 /** Null if the checks do not load, as those of an older handout may not. */

@@ -114,7 +114,9 @@ async function filesOf(
  */
 async function filesSetAside(root: string): Promise<ReadonlySet<string>> {
   const pathsIn = async (...commits: string[]): Promise<readonly string[]> =>
-    (await new Checkout(root).tryRun("log", "--format=", "--name-only", "--no-renames", "-z", ...commits, "--"))?.match(/[^\0]+/g) ?? [];
+    (await new Checkout(root).tryRun("log", "--format=", "--name-only", "--no-renames", "-z", ...commits, "--"))?.match(
+      /[^\0]+/g,
+    ) ?? [];
   const branches = ["--branches=my-wor[k]", "--branches=my-work-[0-9]*"];
   const paths = new Set(await pathsIn("--diff-filter=A", ...branches, "^HEAD"));
   if (paths.size > 0) for (const path of await pathsIn("--diff-filter=D", ...branches, "HEAD")) paths.delete(path);

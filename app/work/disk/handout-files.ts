@@ -110,7 +110,8 @@ export async function replaceHandoutFiles(
   };
   for (const path of obsolete) await replace(path);
   await pLimit(16).map(newFiles.keys(), replace);
-  if (!isDryRun) await writeManifest(folder, { files: {}, ...old, updatesFrom: updatesFrom ?? old?.updatesFrom }, files, outdated);
+  if (!isDryRun)
+    await writeManifest(folder, { files: {}, ...old, updatesFrom: updatesFrom ?? old?.updatesFrom }, files, outdated);
   return { added: added.toSorted(), updated: updated.toSorted(), removed, skipped: outdated.toSorted() };
 }
 

@@ -25,7 +25,8 @@ async function readCourseFile(
   const committed = (await git.isTopLevel()) ? await git.fileAt("HEAD", `notebooks/${name}`) : null;
   const version = (await readManifest(course).catch(() => null))?.files[`notebooks/${name}`];
   const candidates = [committed, current, await readIfPresent(join(course, originalsFolder, "notebooks", name))];
-  if (version !== undefined && committed !== null) candidates.push(await git.fileAt("@{upstream}", `notebooks/${name}`));
+  if (version !== undefined && committed !== null)
+    candidates.push(await git.fileAt("@{upstream}", `notebooks/${name}`));
   const handedOut = candidates.find((candidate) => candidate !== null && versionOf(candidate) === version);
   return { current, original: handedOut ?? committed ?? current };
 }

@@ -13,7 +13,12 @@ let server: TestServer;
 beforeEach(async () => {
   browser = await launch();
   const cells: CellSource[] = ["one", "two", "three"].map((id) => ({ id, source: `const ${id} = "old";` }));
-  cells.splice(1, 0, { id: "aside", type: "markdown", source: "## An aside", metadata: { distlab: { deeper: "Why?" } } });
+  cells.splice(1, 0, {
+    id: "aside",
+    type: "markdown",
+    source: "## An aside",
+    metadata: { distlab: { deeper: "Why?" } },
+  });
   course = makeCourse([{ id: chapter, distlab: { id: chapter, title: "Two generals" }, cells }], {});
   server = new TestServer(course);
   await server.start();
@@ -29,7 +34,6 @@ test("what was edited stays, the rest is new, and the reader hears of it once", 
   const file = course.notebook(chapter);
   const before = readFileSync(file, "utf8");
   const { page } = await open(context, server, chapter);
-  await page.locator(".deeper > summary").click();
   await typeInto(page, "two", "const two = 'mine';");
   await typeInto(page, "one", "const one = 'mine';");
   await savedIs(page, "saved");
@@ -37,18 +41,18 @@ test("what was edited stays, the rest is new, and the reader hears of it once", 
 
   writeFileSync(
     file,
-    before.replace(String.raw`two = \"old\"`, "two = 0, helper = 1").replace(String.raw`three = \"old\"`, "three = helper"),
+    before
+      .replace(String.raw`two = \"old\"`, "two = 0, helper = 1")
+      .replace(String.raw`three = \"old\"`, "three = helper"),
   );
   await page.reload();
   await page.locator("#main").getByText("The course has a newer version of this chapter").waitFor();
   await poll(() => textOf(page, "one")).toBe("const one = 'mine';");
   await page.getByText("Holds your edits and two versions to choose from").waitFor();
   await page.locator(".deeper").evaluate((section) => section.removeAttribute("open"));
-  await page.screenshot({path:"/tmp/upd_a.png"});
   await page.getByRole("button", { name: "Go to the two versions" }).click();
   await page.getByText("This is the course's version. The cell above is yours.").waitFor();
   await page.getByText("Only this version has helper. Cells that need it: three.").waitFor();
-  await page.screenshot({path:"/tmp/upd_b.png"});
   expect(await page.locator(".other-version del").textContent()).toMatch(/^yours +const two = 'mine';$/);
   await poll(() => textOf(page, "two")).toBe("const two = 'mine';");
   await poll(() => textOf(page, "two-other")).toBe("const two = 0, helper = 1;");

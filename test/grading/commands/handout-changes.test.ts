@@ -40,23 +40,27 @@ beforeEach(() => {
   return () => rmSync(top, { recursive: true });
 });
 
-test("a dry run lists every change and writes nothing; the real one names what it removes", { tags: "sample" }, async () => {
-  await handout();
-  const state = () => ["old.md", "new.md", "solutions"].filter((path) => existsSync(at(`class/${path}`)));
-  const manifest = readFileSync(at("class/handout.json"), "utf8");
-  git(at("course"), "mv", "old.md", "new.md");
-  writeChapter("at most two clients");
-  commit();
-  expect((await handout("--dry-run")).slice(1, -2)).toEqual([
-    "01-x/a: task",
-    "Would add new.md",
-    "Would update notebooks/01-x.ipynb",
-    "Would remove old.md",
-  ]);
-  expect([state(), readFileSync(at("class/handout.json"), "utf8")]).toEqual([["old.md"], manifest]);
-  expect(await handout()).toContain("Removed old.md");
-  expect(state()).toEqual(["new.md"]);
-});
+test(
+  "a dry run lists every change and writes nothing; the real one names what it removes",
+  { tags: "sample" },
+  async () => {
+    await handout();
+    const state = () => ["old.md", "new.md", "solutions"].filter((path) => existsSync(at(`class/${path}`)));
+    const manifest = readFileSync(at("class/handout.json"), "utf8");
+    git(at("course"), "mv", "old.md", "new.md");
+    writeChapter("at most two clients");
+    commit();
+    expect((await handout("--dry-run")).slice(1, -2)).toEqual([
+      "01-x/a: task",
+      "Would add new.md",
+      "Would update notebooks/01-x.ipynb",
+      "Would remove old.md",
+    ]);
+    expect([state(), readFileSync(at("class/handout.json"), "utf8")]).toEqual([["old.md"], manifest]);
+    expect(await handout()).toContain("Removed old.md");
+    expect(state()).toEqual(["new.md"]);
+  },
+);
 
 test("a teacher's file that an update by version 0.2.0 left untracked is still handed out", async () => {
   write(at("course/SYLLABUS.md"), "mine");

@@ -111,7 +111,10 @@ describe("a newer chapter", () => {
       const basePath = `.distlab/${path}.base.json`;
       course.write(basePath, JSON.stringify({ ...JSON.parse(onDisk(basePath)), sources: undefined }));
       const releases = [{ chapters: { "05-two-generals": { code: "one:x" } } }];
-      course.write("app/course/released-chapters.json", JSON.stringify({ releases, cells: { x: { source: "1\n2\n3" } } }));
+      course.write(
+        "app/course/released-chapters.json",
+        JSON.stringify({ releases, cells: { x: { source: "1\n2\n3" } } }),
+      );
     }
     course.write(path, formatNotebook(made(code("one", "new\n2\n3"))));
     expect(sources(await get())).toEqual(["new\n2\nmine"]);

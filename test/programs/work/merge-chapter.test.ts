@@ -5,7 +5,13 @@ import { mergeChapter } from "../../../app/work/disk/update/merge-file";
 
 type Sources = Record<string, string>;
 function chapter(sources: Sources): Buffer {
-  const cells = Object.entries(sources).map(([id, source]) => ({ id, cell_type: "code", source, metadata: {}, outputs: [] }));
+  const cells = Object.entries(sources).map(([id, source]) => ({
+    id,
+    cell_type: "code",
+    source,
+    metadata: {},
+    outputs: [],
+  }));
   return Buffer.from(JSON.stringify({ nbformat: 4, metadata: {}, cells }));
 }
 function merge(base: Sources, mine: Sources, theirs: Sources) {
@@ -18,7 +24,10 @@ test.each([
   ["1\nmine\n3", "new\n2\n3", "new\nmine\n3"],
 ])("different lines merge, also a second time: %j and %j", (mine, theirs, both) => {
   for (const a of [mine, both])
-    expect(merge({ a: "1\n2\n3" }, { a }, { a: theirs })).toEqual({ sources: [both], said: expect.stringContaining("merged in the cell a.") });
+    expect(merge({ a: "1\n2\n3" }, { a }, { a: theirs })).toEqual({
+      sources: [both],
+      said: expect.stringContaining("merged in the cell a."),
+    });
 });
 
 test("a line that uses a name which the course has removed is a conflict", () => {

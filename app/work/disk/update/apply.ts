@@ -61,7 +61,9 @@ async function updateEditedFile(course: string, change: Change, say: Say): Promi
       ...replacementFor(change),
       async ifEdited(mine) {
         const merged = await mergeFile(change, mine, join(course, updateFolder));
-        return merged && { content: merged.content, onBackup: (backup) => say(`  ${path}: ${merged.describe(backup)}`) };
+        return (
+          merged && { content: merged.content, onBackup: (backup) => say(`  ${path}: ${merged.describe(backup)}`) }
+        );
       },
     });
     if (fate !== "kept") return fate !== "same";

@@ -103,7 +103,10 @@ export async function updateClone(course: string, branch: string, say: Say): Pro
   // An edited file that the course has removed stays tracked.
   const isKept = ({ path, mode }: TreeEntry): boolean =>
     Number(mode) === 0 && before.has(path) && existsSync(join(course, path));
-  await stage(git, incoming.filter((entry) => !isKept(entry)));
+  await stage(
+    git,
+    incoming.filter((entry) => !isKept(entry)),
+  );
   await checkOutLinks(git, incoming);
   await git.tryRun("update-index", "-q", "--refresh");
   // The branch moves last: until then, repeating the update finds the same changes.
@@ -124,7 +127,12 @@ async function mergeEntries(
   const ownIds = new Map((await git.changedEntries(from, head)).map(({ path, id }) => [path, id]));
   const merged = entries.filter(({ path }) => !ownIds.has(path));
   const contested = entries.filter(({ path, id }) => ownIds.has(path) && ownIds.get(path) !== id);
-  const committed = await filesAt(git, head, contested.map(({ path }) => path), scratch);
+  const committed = await filesAt(
+    git,
+    head,
+    contested.map(({ path }) => path),
+    scratch,
+  );
   for (const entry of contested) {
     const [mine, change] = [committed.get(entry.path)?.bytes, changes.find(({ path }) => path === entry.path)];
     if (mine === undefined || change === undefined) continue;
@@ -149,7 +157,9 @@ async function commitMerge(git: Checkout, head: string, to: string, entries: rea
   await stage(merging, entries);
   const commit = ["commit-tree", await merging.run("write-tree"), "-p", head, "-p", to, "-m", mergeSubject];
   // Git may not know the person's name on this machine.
-  return (await git.tryRun(...commit)) ?? git.run("-c", "user.name=distlab", "-c", "user.email=distlab@localhost", ...commit);
+  return (
+    (await git.tryRun(...commit)) ?? git.run("-c", "user.name=distlab", "-c", "user.email=distlab@localhost", ...commit)
+  );
 }
 
 /** Lets git write the symbolic links among these entries, where no file is in the way. */

@@ -75,7 +75,13 @@ export async function updateHandout(course: string, repository: string, say: Say
  * the first update, because the teacher's manifest lacks the files that were added or edited in the handout itself.
  */
 async function possibleOrigins(course: string, git: Checkout): Promise<readonly string[]> {
-  const id = await git.tryRun("-c", "core.autocrlf=input", "hash-object", `--path=${manifestName}`, join(course, manifestName));
+  const id = await git.tryRun(
+    "-c",
+    "core.autocrlf=input",
+    "hash-object",
+    `--path=${manifestName}`,
+    join(course, manifestName),
+  );
   const commits = (await git.run("rev-list", "--reverse", "HEAD", "--")).split("\n");
   const input = commits.map((commit) => `${commit}:${manifestName}\n`).join("");
   const ids = (await git.with({ input }).run("cat-file", "--batch-check=%(objectname)")).split("\n");

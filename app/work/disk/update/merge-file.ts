@@ -87,7 +87,10 @@ export function mergeChapter(
 ): { content: Buffer; remarks: readonly string[] } {
   const merged = mergeChapterUpdate(base, sideOf(mine), sideOf(theirs));
   if (merged === null) return { content: theirs, remarks: [] };
-  return { content: Buffer.from(serialiseNotebook(merged.notebook)), remarks: [...merged.remarks, ...describeConflicts(merged.notebook.cells)] };
+  return {
+    content: Buffer.from(serialiseNotebook(merged.notebook)),
+    remarks: [...merged.remarks, ...describeConflicts(merged.notebook.cells)],
+  };
 }
 
 /**

@@ -21,7 +21,12 @@ export async function readFiles(folder: string, paths: readonly string[]): Promi
  * Reads those of the paths that a commit has. Git's filters apply, and the checkout and its index stay as they are.
  * @param scratch a folder for temporary files
  */
-export async function filesAt(git: Checkout, commit: string, paths: readonly string[], scratch: string): Promise<Files> {
+export async function filesAt(
+  git: Checkout,
+  commit: string,
+  paths: readonly string[],
+  scratch: string,
+): Promise<Files> {
   if (paths.length === 0) return new Map();
   const folder = join(scratch, "commit");
   await rm(folder, { recursive: true, force: true, maxRetries: 5 });

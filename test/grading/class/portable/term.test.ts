@@ -38,7 +38,12 @@ test("a learner's copy gets new files and released stages, and nobody's edits ar
   for (const path of ["fixed", "answered", "welcome"]) write(`course/${path}`, "week 2");
   rmSync(at("course/removed"));
   const releases = new Map([["01-x/a", 1]]);
-  expect(await writeHandout(at("course"), at("handout"), { releases })).toEqual({ added: [solutions[1]], updated: ["answered", "fixed"], removed: ["removed"], skipped: ["welcome"] });
+  expect(await writeHandout(at("course"), at("handout"), { releases })).toEqual({
+    added: [solutions[1]],
+    updated: ["answered", "fixed"],
+    removed: ["removed"],
+    skipped: ["welcome"],
+  });
   commit("handout");
 
   const lines: string[] = [];

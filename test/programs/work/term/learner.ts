@@ -119,7 +119,9 @@ export class Learner {
   private decide(activity: "delete" | "go back", which: number): void {
     const earlier = pick(this.received, which);
     const paths = this.known.filter((path) => path !== ".gitignore" && existsSync(this.at(path)));
-    const candidates = paths.filter((path) => activity === "delete" || (path in earlier && earlier[path] !== this.read(path)));
+    const candidates = paths.filter(
+      (path) => activity === "delete" || (path in earlier && earlier[path] !== this.read(path)),
+    );
     if (candidates.length === 0) return;
     const path = pick(candidates, which);
     if (activity === "delete") rmSync(this.at(path));
@@ -158,11 +160,16 @@ export class Learner {
       before.delete("SCHEDULE.md");
     }
     this.checkOnlyNewsArrived(before, printed);
-    await this.checkGit(tracked.filter((path) => before.has(path) && this.read(path) !== null), wasCommitted);
+    await this.checkGit(
+      tracked.filter((path) => before.has(path) && this.read(path) !== null),
+      wasCommitted,
+    );
     await this.checkTheRestIsTheTeachers();
     const state = () => [this.contents(), this.read("handout.json"), this.git("status", "--porcelain=v2", "--branch")];
     const afterFirst = state();
-    expect((await this.run(["update"])).printed, "a second update has news").toMatch(/^Fetching.*\nThis is the newest \w+\.$/);
+    expect((await this.run(["update"])).printed, "a second update has news").toMatch(
+      /^Fetching.*\nThis is the newest \w+\.$/,
+    );
     expect(state(), "a second update changes something").toEqual(afterFirst);
     this.known = Object.keys(this.teacher.files());
     this.received.push(this.teacher.files());
@@ -178,7 +185,11 @@ export class Learner {
       const versions = [this.received.at(-1)!, ...this.offered].map((files) => files[path] ?? null);
       if (new Set(versions).size === 1) expect(this.read(path), `${path} is not as the person left it`).toBe(text);
       // A chapter that was only run needs no message.
-      else if (versions.length === 2 && !versions.includes(text) && (!path.endsWith(".ipynb") || text?.includes("MINE") !== false))
+      else if (
+        versions.length === 2 &&
+        !versions.includes(text) &&
+        (!path.endsWith(".ipynb") || text?.includes("MINE") !== false)
+      )
         expect(printed, "both have changed a file").toContain(path);
     }
   }
@@ -188,10 +199,16 @@ export class Learner {
     if (this.kind === "teacher's clone") {
       const out = `${this.folder}-class`;
       await writeHandout(this.folder, out);
-      expect(tracked.filter((path) => !existsSync(join(out, path))), "the class lacks files").toEqual([]);
+      expect(
+        tracked.filter((path) => !existsSync(join(out, path))),
+        "the class lacks files",
+      ).toEqual([]);
     }
     const nowTracked = this.git("ls-files").split("\n");
-    expect(tracked.filter((path) => !nowTracked.includes(path)), "files are no longer tracked").toEqual([]);
+    expect(
+      tracked.filter((path) => !nowTracked.includes(path)),
+      "files are no longer tracked",
+    ).toEqual([]);
     if (!this.kind.includes("clone")) return;
     const [commit, commits] = [git(this.teacher.repository, "rev-parse", "HEAD"), this.git("rev-list", "HEAD")];
     expect(commits, "the clone lacks the teacher's commit").toContain(commit);

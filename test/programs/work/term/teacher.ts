@@ -54,7 +54,10 @@ export class Teacher {
   private count = 0;
 
   /** @param isAuthor publishes the course itself, for other teachers, and not a handout */
-  constructor(private readonly top: string, isAuthor = false) {
+  constructor(
+    private readonly top: string,
+    isAuthor = false,
+  ) {
     this.repository = join(top, "handout");
     git(top, "init", "-q", "--template=", "handout");
     if (isAuthor) write(join(this.repository, ".git/info/exclude"), "handout.json\n");

@@ -1,10 +1,11 @@
 /** A problem's figure with real checkboxes laid over it, and below it the choices that the figure does not have. */
 import type { JSX } from "preact";
 import { useId, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import type { ChoiceTarget, Figure } from "../../../lib/draw/figure/types";
+import type { ChoiceTarget, Figure, FigureLayouts } from "../../../lib/draw/figure/types";
 import type { Box } from "../../../lib/draw/space/labels";
 import { pageEnvironment } from "../environment";
 import { ShadowContent, svgSizeOf } from "../output/shadow";
+import { presenting } from "../state/navigation/presenting";
 import { Icon } from "../views/common/icons";
 
 /** Before the check a choice is "ticked" or "empty". After it, "empty" is one that was rightly left out. */
@@ -25,11 +26,21 @@ interface Properties {
 
 /** Below this share of its own width, the wide layout's texts would be too small. */
 const minScale = 0.9;
-/** From this width on, the frames of a figure stay side by side, to be compared. */
+/** From this width on, and on a projector, the frames of a figure stay side by side, to be compared. */
 const columnWidth = 600;
 const maxScale = 1.2;
 /** Longer choices stand in columns. */
 const maxShortChoice = 13;
+
+/** Whether the figure has frames side by side, which its narrow layout stacks. */
+const hasFrames = ({ wide, narrow = wide }: FigureLayouts): boolean =>
+  svgSizeOf(narrow)!.height > 1.6 * svgSizeOf(wide)!.height;
+
+function layoutFor(layouts: FigureLayouts, width: number): "wide" | "narrow" {
+  const { wide, narrow } = layouts;
+  if (narrow === undefined || width >= minScale * svgSizeOf(wide)!.width) return "wide";
+  return hasFrames(layouts) && (width >= columnWidth || presenting.value) ? "wide" : "narrow";
+}
 
 export function Tick({ state, style }: { state: TickState; style?: string | undefined }): JSX.Element {
   return (
@@ -60,8 +71,7 @@ export function Choices({ figure, choices, label, control, stateOf, current, onC
     return () => observer.disconnect();
   }, []);
   const layouts = useMemo(() => figure.toAnimation([])[0]!, [figure]);
-  const minWidth = Math.min(columnWidth, minScale * svgSizeOf(layouts.wide)!.width);
-  const layout = layouts.narrow !== undefined && width < minWidth ? "narrow" : "wide";
+  const layout = layoutFor(layouts, width);
   const [svg, targets] = [layouts[layout]!, layouts.targets?.[layout] ?? []];
   const whole = { x: 0, y: 0, ...svgSizeOf(svg)! };
   /** A choice may stand in several places of the figure. Only the first is there for keyboards and screen readers. */
@@ -99,7 +109,7 @@ export function Choices({ figure, choices, label, control, stateOf, current, onC
   const placesOf = (choice: string): readonly ChoiceTarget[] => targets.filter((target) => target.choice === choice);
   return (
     <div ref={container} role="group" aria-label={label} class={`problem-choices of-${control}`}>
-      <div class="problem-figure" style={`max-width:${maxScale * whole.width}px`}>
+      <div class="problem-figure" data-frames={hasFrames(layouts)} style={`max-width:${maxScale * whole.width}px`}>
         <ShadowContent content={withoutTicks(svg)} render={pageEnvironment.sanitizeSvg} label="Figure" />
         {choices.flatMap((choice) => placesOf(choice).map((target, index) => renderChoice(choice, target, index)))}
       </div>

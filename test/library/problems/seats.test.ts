@@ -118,7 +118,9 @@ function possible(scene: Scene, claims: string[], extra: number, knockedOut: str
       always("notes the claims", (world) => {
         const seat = world.state(scene.seat) as Watched | null;
         if (seat?.told !== story.length) return true;
-        const facts = factsOf((node) => (node === scene.seat ? seat.own : world.state(node)) as Fields);
+        const facts = factsOf(
+          (node) => (node === scene.seat ? seat.own : members.includes(node) ? world.state(node) : undefined) as Fields,
+        );
         const areAllUp = members.every((node) => world.state(node) !== null);
         for (const claim of claims)
           if (isAmong(facts, claim)) found.add(claim);

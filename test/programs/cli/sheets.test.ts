@@ -48,7 +48,7 @@ test(
         const { kind, given } = problemIn(fragment!);
         const { wide, narrow = wide } = kindOf(kind).ask(given).figure.toAnimation([])[0]!;
         expect(pages[index]!.split("<article>")[position + 1]).toContain(narrow);
-        expect(answer).toBe(oracle(given as never).join(" · "));
+        expect(answer).toBe(oracle(given as never).join(" · ") || "none of these");
       }
     }
   },

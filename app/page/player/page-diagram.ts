@@ -88,7 +88,7 @@ export class PageDiagram extends Diagram {
     // The drawn arrows are copies, fitted to the width.
     const bold = arrows
       .filter(({ title }) => namedArrows.some((named) => named.title === title))
-      .map((arrow) => paintArrow(arrow, nodeColour(lanes[arrow.from]!.colour), true));
+      .map((arrow) => paintArrow(arrow, nodeColour(lanes[arrow.from]!.colour), false));
     this.emphasisLayer.replaceChildren(...[...halos, ...bold].map((shape) => svgElement(shape)));
   }
 

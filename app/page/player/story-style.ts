@@ -6,19 +6,19 @@ export const storyStyle = `
 .dln-rules{padding:7px 16px;border-bottom:1px solid var(--dl-line);color:var(--dl-soft)}
 .dln-rules:empty{display:none}
 .dln-rules p,.dln-foot p{margin:0}
-.dln-words{display:grid;align-items:center;min-height:3.4em;padding:.4em 16px .3em;font:1.5em/1.3 var(--font-prose,serif);overflow-wrap:anywhere}
+.dln-words{display:grid;align-items:center;min-height:3.4em;padding:.4em 16px .3em;font:min(1.5em,24px)/1.3 var(--font-prose,serif);text-wrap:pretty;overflow-wrap:anywhere}
 .dln-sentence,.dln-all,.dln-all li{grid-area:1/1;margin:0;padding:0}
 .dln-sentence.is-between{color:var(--dl-soft)}
 .dln-all{display:grid;visibility:hidden}
 .dln-foot{display:grid;grid-template-columns:auto minmax(0,1fr);align-items:center;gap:0 16px;padding:6px 16px;border-top:1px solid var(--dl-line)}
 .dln-buttons{grid-column:1/-1;display:flex;align-items:center;gap:8px}
-.dln-buttons button{flex:none;height:2.7em;padding:0 1.1em;font:inherit;font-weight:650;color:var(--dl-accent);background:var(--dl-panel);border:1px solid var(--dl-accent);border-radius:8px;cursor:pointer;touch-action:manipulation}
+.dln-buttons button{flex:none;height:36px;padding:0 1.1em;font:inherit;font-weight:650;color:var(--dl-accent);background:var(--dl-panel);border:1px solid var(--dl-accent);border-radius:8px;cursor:pointer;touch-action:manipulation}
 .dln-buttons .dln-next{padding:0 1.8em;color:var(--dl-bg);background:var(--dl-accent)}
 .dln-buttons .dln-details{margin-left:auto;padding:0 .7em;font-weight:500;color:var(--dl-ink);border-color:var(--dl-line)}
 .dln-buttons [aria-disabled=true]{opacity:.4;cursor:default}
 .dln-buttons :focus-visible{outline:2px solid var(--dl-accent);outline-offset:2px}
 .dln-place{color:var(--dl-soft)}
-.dln-foot slot{grid-column:1/-1;display:grid;align-items:center;min-height:2.5em}
+.dln-foot slot{grid-column:1/-1;display:grid;align-items:center;min-height:33px}
 .dln-hint{font-weight:550}
 .dln-try{grid-column:1/-1;font-weight:650;line-height:1.3;color:var(--dl-accent)}
 .dln-try.is-met{color:var(--dl-good)}
@@ -40,7 +40,7 @@ export const storyStyle = `
 .dln-foot .dln-try{grid-row:1;margin:0 8.5em 0 22.5em}}
 @container (max-width:620px){
 .dln-rules,.dln-words,.dln-foot{padding-inline:10px}
-.dln-rules{font-size:12px;line-height:1.3}
+.dln-rules{padding-block:4px;font-size:12px;line-height:1.25}
 .dln-words{font-size:1.25em}
 .dln-buttons{gap:6px}
 .dln-buttons button{height:44px;padding:0 .8em}

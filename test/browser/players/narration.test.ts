@@ -149,6 +149,15 @@ test("on a phone, with motion: taps, keys and a clicker move by stops, and a cut
   await poll(() => placeOf(player)).toMatch(/^1 of 9/);
 }, 120_000);
 
+test("on a wall, the story fits above the presenter's bar", async () => {
+  const player = await playerIn(election, "player", standingStill);
+  await player.page().goto(`${server.origin}/${election}.html?present#cell-player`);
+  await press(player, "ArrowRight");
+  await save(player, "on a wall", "wall");
+  expect([await placeOf(player), await isInWindow(player)]).toEqual([expect.stringMatching(/^2 of 9/), true]);
+}, 120_000);
+
+// This one comes last, since the page saves its edit.
 test("the details open at the same moment, and a story can be told on the diagram", async () => {
   const player = await playerIn(election, "player", standingStill);
   const page = player.page();
@@ -166,12 +175,4 @@ test("the details open at the same moment, and a story can be told on the diagra
   await press(player, "ArrowLeft");
   await save(player, "on the diagram", "diagram");
   expect(await player.locator(".dln-named > circle").count()).toBeGreaterThan(0);
-}, 120_000);
-
-test("on a wall, the story fits above the presenter's bar", async () => {
-  const player = await playerIn(election, "player", standingStill);
-  await player.page().goto(`${server.origin}/${election}.html?present#cell-player`);
-  await press(player, "ArrowRight");
-  await save(player, "on a wall", "wall");
-  expect([await placeOf(player), await isInWindow(player)]).toEqual([expect.stringMatching(/^2 of 9/), true]);
 }, 120_000);

@@ -63,6 +63,10 @@ export interface StoryFrame {
   readonly isShort?: boolean;
   /** How often the step occurs, if it repeats. The frame shows the last occurrence. */
   readonly times?: number;
+  /** The delays, held requests and pauses that began since the frame before. Each is shown as a row above this one. */
+  readonly waits?: readonly string[];
+  /** The frame's place by importance, from 0. Where there is little room, the last ones are left out. */
+  readonly rank?: number;
 }
 
 /** One thing that a step did. */

@@ -143,18 +143,21 @@ export interface LabDraw {
   /**
    * Set in a run with a long fault. Clients should work in each of the seconds that begin at `secondsAtMs`; the last
    * of them follows the fault. Make the random choices for that work last, so that the run begins as it was recorded.
+   * Many runs repeat one recorded run, and so share the `seed` above; the one here is this run's own.
    */
-  readonly longFault?: { readonly secondsAtMs: readonly Millis[]; readonly endsAtMs: Millis };
+  readonly longFault?: { readonly secondsAtMs: readonly Millis[]; readonly endsAtMs: Millis; readonly seed?: number };
 }
 
 /** The long faults that a stage's specification allows. It must also allow that any node pauses. */
 export interface LabLongFaults {
   /**
    * `cut`: the message and all later ones are lost. `hold`: its link is blocked, and it arrives afterwards. `late`: it
-   * alone is delayed. `crash`: its sender, a server, is down, and restarts afterwards. Each kind is tried at every
-   * group of messages before the next kind is.
+   * alone is delayed. `crash`: its sender, a server, is down, and restarts afterwards. `restart`: its sender restarts
+   * at once, and the message arrives during the recovery. `overtaken`: a service holds the request until a few others
+   * have overtaken it. `busy`: one or more services hold or lose all requests of its kind, and serve the others. Each
+   * kind is tried at every group of messages before the next kind is.
    */
-  readonly kinds: readonly ("cut" | "hold" | "late" | "crash")[];
+  readonly kinds: readonly ("cut" | "hold" | "late" | "crash" | "restart" | "overtaken" | "busy")[];
   /** The faults begin at the messages of this first part of a run. Default: 2,000, or up to the goal if later. */
   readonly recordedMs?: Millis;
   /** For how many seconds the nodes run during a fault, at most. This bounds its cost, not its length. Default 20. */

@@ -2,7 +2,7 @@
 import { checkList, checkTime, formatForError, OptionError } from "../../options/errors";
 import { option, readOptions, unchecked } from "../../options/table";
 import type { TableFor } from "../../options/table";
-import type { LabDraw, LabProblem, LabScene, LabTrial } from "../scene";
+import type { LabDraw, LabGoal, LabProblem, LabScene, LabScript, LabTrial } from "../scene";
 
 /** A mistake in the lab's own code. Its message names the field of the scene. */
 export class LabError extends Error {
@@ -46,7 +46,7 @@ export function checkedScene(trial: LabTrial, draw: LabDraw): LabScene {
   readOptions(sceneFields, scene, "scene");
   checkList("scene.config.servers", scene.config?.servers);
   checkNames(scene);
-  const { safety, costlySafety, liveness, wholeRun, scores, faults, story } = scene;
+  const { safety, costlySafety, liveness, wholeRun, scores, faults, story, script, goalOf } = scene;
   return {
     ...scene,
     ...(safety && { safety: guardedRule("scene.safety", safety) }),
@@ -55,10 +55,21 @@ export function checkedScene(trial: LabTrial, draw: LabDraw): LabScene {
     ...(wholeRun && { wholeRun: guardedRule("scene.wholeRun", wholeRun) }),
     ...(scores && { scores: guarded("scene.scores", scores) }),
     ...(story && { story: guarded("scene.story", story) }),
+    ...(script && { script: (run, system) => guardedScript(guarded("scene.script", script)(run, system)) }),
+    ...(goalOf && { goalOf: (stall) => guardedGoal(guarded("scene.goalOf", goalOf)(stall)) }),
     // An adversary has the field `keepsOrder`.
     ...(faults && { faults: Object.assign(guarded("scene.faults", faults), faults) }),
   };
 }
+
+const guardedScript = (script: LabScript): LabScript =>
+  Object.assign(script, { advance: guarded("scene.script", script.advance.bind(script)) });
+
+const guardedGoal = (goal: LabGoal): LabGoal => ({
+  ...goal,
+  missing: guardedRule("scene.goalOf", goal.missing),
+  ...(goal.sign && { sign: guardedRule("scene.goalOf", goal.sign) }),
+});
 
 /** A node with the name of another would replace it. */
 function checkNames({ config, services = {}, clients = {} }: LabScene): void {
@@ -73,7 +84,8 @@ function checkNames({ config, services = {}, clients = {} }: LabScene): void {
 }
 
 /** The errors that a slip in JavaScript causes, and plain ones. Any other belongs to the answer, or to a limit. */
-const ownErrorNames = ["Error", "TypeError", "RangeError", "ReferenceError", "SyntaxError", "OptionError"];
+const ownErrorNames = ["Error", "TypeError", "RangeError", "ReferenceError", "SyntaxError", "OptionError", "String"];
+const isOwnError = (error: unknown): boolean => ownErrorNames.includes((error as Error | undefined)?.constructor?.name ?? "Error");
 
 function guarded<Inputs extends unknown[], Result>(
   field: string,
@@ -83,7 +95,7 @@ function guarded<Inputs extends unknown[], Result>(
     try {
       return run(...inputs);
     } catch (error) {
-      if (!ownErrorNames.includes((error as Error | undefined)?.constructor?.name ?? "Error")) throw error;
+      if (!isOwnError(error)) throw error;
       throw new LabError(`${field} threw ${String(error)}`);
     }
   };
@@ -106,8 +118,13 @@ function guardedRule<Inputs extends unknown[]>(
 /** A rule of a checked scene, as the lab wrote it. */
 export const unguarded = (rule: object): unknown => (rule as { readonly original?: unknown }).original;
 
-/** The lab's own mistake behind an error of the judge, if there is one. The simulator wraps a rule's error. */
+/**
+ * The lab's own mistake behind an error of the judge, if there is one. The simulator wraps a rule's error. An answer's
+ * errors have classes of their own, so a plain one is from a function of the lab, such as a listener or a story's note.
+ */
 export function labMistakeOf(error: unknown): Error | undefined {
   if (error instanceof LabError || error instanceof OptionError) return error;
-  return error instanceof Error && error.cause instanceof LabError ? error.cause : undefined;
+  if (error instanceof Error && error.cause instanceof LabError) return error.cause;
+  const isWrapped = error instanceof Error && error.cause !== undefined;
+  return !isWrapped && isOwnError(error) ? new LabError(`a function of the lab threw ${String(error)}`) : undefined;
 }

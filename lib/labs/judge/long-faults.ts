@@ -4,15 +4,16 @@
  * due, so timeouts and expiries of any length take effect, while the seconds in between use up bounded retries.
  */
 import { exp, log } from "../../math";
-import type { Millis, NodeId } from "../../protocol";
+import type { AnyProtocol, Millis, NodeId } from "../../protocol";
 import { crash, createRandom, cutLinks, holdLinks, linkFault, pause } from "../../sim";
 import type { Random } from "../../sim";
 import type { TimedFault } from "../../sim/live-run";
-import type { LabDraw, LabLongFaults } from "../scene";
+import { holding } from "../holding";
+import type { LabDraw, LabLongFaults, LabNodes, LabScene } from "../scene";
 import type { MessageGroups, RecordedMessage } from "./message-groups";
 
 type Kind = LabLongFaults["kinds"][number];
-export const longFaultKinds: readonly Kind[] = ["cut", "hold", "late", "crash"];
+export const longFaultKinds: readonly Kind[] = ["cut", "hold", "late", "crash", "restart", "overtaken", "busy"];
 
 /** One long fault, as plain data. */
 export interface LongFault {
@@ -21,7 +22,7 @@ export interface LongFault {
   readonly message: Omit<RecordedMessage, "servers">;
   /** The senders and receivers of the links that a `cut` cuts. */
   readonly links: readonly [from: readonly NodeId[], to: readonly NodeId[]];
-  /** A `cut` also cuts the opposite direction; a `crash` also makes the message late. */
+  /** A `cut` also cuts the opposite direction; a `crash` also makes the message late; `busy` loses the requests. */
   readonly isDouble: boolean;
   /** No node is paused before this time. */
   readonly pausesFromMs: Millis;
@@ -32,6 +33,12 @@ export interface LongFault {
   readonly pausesOften: boolean;
   /** Whether the fault ends right after another pause, before any new message can renew what has expired. */
   readonly endsAfterPause: boolean;
+  /** The services that hold the request, or in a `busy` fault all requests of its kind. */
+  readonly holders?: readonly NodeId[];
+  /** How many messages overtake a single held request, unless the fault ends first. */
+  readonly overtakenBy?: number;
+  /** The delay of a message that no service holds, in a `restart`. */
+  readonly delayMs?: Millis;
 }
 
 export const recordedMsOf = ({ recordedMs = 2000 }: LabLongFaults): Millis => recordedMs;
@@ -41,17 +48,27 @@ const pauseRangeMs = [3000, 1_200_000] as const;
 const maxPauseMs = 86_400_000;
 /** Only the messages of this first period are held, or they would all be released as one flood. */
 const holdingMs = 300;
+const restartMs = 5;
 
 /** A heavy tail: each order of magnitude in the range is equally likely. */
 const logUniform = (random: Random, min: number, max: number): number =>
   Math.round(exp(random.between(log(min), log(max))));
 
+/** These faults do harm only in some of their forms, and mostly at a request that changes a service. */
+export const aimsAtWrites = (kind: Kind): boolean => kind === "restart" || kind === "overtaken" || kind === "busy";
+const extraTurnsAtWrites = 5;
+
+function canBeginAt(kind: Kind, message: RecordedMessage, groups: MessageGroups): boolean {
+  if (kind === "overtaken") return groups.isRequest(message);
+  return (kind !== "crash" && kind !== "restart") || message.servers.includes(message.from);
+}
+
 /** The runs take the groups in turn, first with the first kind of fault, then with the second, and so on. */
 export const turnsOf = ({ kinds }: LabLongFaults, groups: MessageGroups) =>
   kinds.flatMap((kind) =>
     createRandom(1, kind)
-      .shuffled(groups.all)
-      .filter(([first]) => kind !== "crash" || first!.servers.includes(first!.from))
+      .shuffled(kind === "busy" ? groups.requests : groups.all)
+      .filter(([first]) => canBeginAt(kind, first!, groups))
       .map((group) => ({ kind, group })),
   );
 
@@ -66,24 +83,55 @@ export function planLongFault(
   seed: number,
 ): LongFault | undefined {
   const { secondsMax = 20 } = options;
-  const turns = turnsOf(options, groups);
+  const once = turnsOf(options, groups);
+  const atWrites = once.filter(({ kind, group: [first] }) => aimsAtWrites(kind) && groups.writes.has(first!.kind));
+  const turns = [...once, ...Array.from({ length: extraTurnsAtWrites }, () => atWrites).flat()];
   if (turns.length === 0) return undefined;
   const { kind, group } = turns[index % turns.length]!;
   const random = createRandom(seed, "long fault");
-  const { servers, ...message } = random.pick(group);
+  const drawn = random.pick(group);
+  // One request that gets through can make all later ones needless, so `busy` mostly begins at the first.
+  const { servers, ...message } = kind === "busy" && random.chance(0.7) ? firstOfRun(group, drawn) : drawn;
   const { longestTimerMs } = groups;
   return {
     kind,
     message,
     links: linksAround(message, servers, random),
-    isDouble: random.chance(0.5),
+    isDouble: random.chance(kind === "busy" ? 0.6 : 0.5),
     pausesFromMs: Math.max(recordedMsOf(options), Math.ceil(message.atMs) + 2 * holdingMs),
-    // A cut has to outlast a bounded number of retries. The other faults need long pauses, but few seconds.
-    seconds: Math.max(2, kind === "cut" ? logUniform(random, 0.6 * secondsMax, secondsMax) : tail(random, secondsMax)),
+    // Silence has to outlast a bounded number of retries. The other faults need long pauses, but few seconds.
+    seconds: Math.max(2, kind === "cut" || kind === "busy" ? logUniform(random, 0.6 * secondsMax, secondsMax) : tail(random, secondsMax)),
     pauseMs: Math.min(maxPauseMs, Math.max(Math.ceil(1.1 * longestTimerMs), logUniform(random, ...pauseRangeMs))),
     pausesOften: random.chance(0.5) || longestTimerMs > 1000,
     endsAfterPause: random.chance(0.5),
+    ...planDelay(kind, message, groups, random),
   };
+}
+
+const firstOfRun = (group: readonly RecordedMessage[], drawn: RecordedMessage): RecordedMessage =>
+  group.reduce((first, other) => (other.seed === first.seed && other.to === first.to && other.atMs < first.atMs ? other : first), drawn);
+
+/** Counting messages, not time, lets an old request arrive between any two requests of a recovery, however slow. */
+function planDelay(kind: Kind, message: LongFault["message"], groups: MessageGroups, random: Random): Pick<LongFault, "holders" | "overtakenBy" | "delayMs"> {
+  if (kind === "busy") {
+    const others = random.shuffled([...groups.servicesByKind.get(message.kind)!].filter((name) => name !== message.to));
+    // Replicas differ most if only one of them goes on.
+    const count = random.chance(0.65) ? Math.max(0, others.length - 1) : others.length;
+    return { holders: [message.to, ...others.slice(0, count)] };
+  }
+  if (kind !== "restart" && kind !== "overtaken") return {};
+  if (!groups.isRequest(message)) return { delayMs: logUniform(random, 2 * restartMs, 2 * holdingMs) };
+  return { holders: [message.to], overtakenBy: 1 + random.index(random.pick([2, 3, 5, 12, 1000])) };
+}
+
+/** The scene's services, with those that hold requests in this fault. */
+export function servicesUnder(fault: LongFault, { services = {}, config }: LabScene): LabNodes {
+  const { message, holders = [], overtakenBy } = fault;
+  const senders = fault.kind === "busy" ? config.servers : [message.from];
+  const hold = { kind: message.kind, senders, fromMs: message.atMs, untilMs: timelineOf(fault).endsAtMs, overtakenBy, loses: fault.kind === "busy" && fault.isDouble };
+  return Object.fromEntries(
+    Object.entries(services).map(([name, service]) => [name, holders.includes(name) ? holding(service as AnyProtocol, hold) : service]),
+  );
 }
 
 /** Mostly 2 to 5 seconds, and sometimes up to the maximum. */
@@ -126,12 +174,12 @@ export function timelineOf({ pausesFromMs, seconds, pauseMs, pausesOften, endsAf
 
 /** The simulator's faults that make up a long fault in a run of these nodes. */
 export function faultsOf(fault: LongFault, nodes: readonly NodeId[]): readonly TimedFault[] {
-  const { kind, message, links, isDouble, pauseMs } = fault;
+  const { kind, message, links, isDouble, pauseMs, delayMs } = fault;
   const { from, to, atMs } = message;
   const { pausesAtMs, endsAtMs } = timelineOf(fault);
   const when = { atMs, healAtMs: endsAtMs };
   // The message's retries get through, which makes it a late copy.
-  const late = linkFault(from, to, { atMs, untilMs: atMs + 0.001, latencyMs: endsAtMs - atMs });
+  const late = linkFault(from, to, { atMs, untilMs: atMs + 0.001, latencyMs: delayMs ?? endsAtMs - atMs });
   const byKind = {
     cut: [cutLinks(links[0], links[1], when), ...(isDouble ? [cutLinks(links[1], links[0], when)] : [])],
     hold: [
@@ -140,6 +188,9 @@ export function faultsOf(fault: LongFault, nodes: readonly NodeId[]): readonly T
     ],
     late: [late],
     crash: [crash(from, { atMs: atMs + 0.001, restartAtMs: endsAtMs }), ...(isDouble ? [late] : [])],
+    restart: [crash(from, { atMs: atMs + 0.001, restartAtMs: atMs + restartMs }), ...(delayMs ? [late] : [])],
+    overtaken: [],
+    busy: [],
   };
   const running = nodes.filter((node) => kind !== "crash" || node !== from);
   const pauses = pausesAtMs.flatMap((fromMs) =>
@@ -163,7 +214,11 @@ const durationText = (ms: Millis): string =>
 export function longFaultText(fault: LongFault): string {
   const { kind, message, links, isDouble, pauseMs } = fault;
   const { endsAtMs, pausesAtMs } = timelineOf(fault);
+  const start = `when ${message.from} sends ${message.kind} to ${message.to}`;
+  if (kind === "restart") return `${start}, ${message.from} restarts, and that message takes effect late`;
+  if (kind === "overtaken") return `${start}, ${message.to} holds that request and serves others first`;
   const what = {
+    busy: `such requests are ${isDouble ? "lost on their way to" : "held at"} ${fault.holders?.join(" and ")}`,
     cut: `the links ${links[0].join(", ")} ${isDouble ? "↔" : "→"} ${links[1].join(", ")} are cut`,
     hold: "that link is blocked",
     late: "that message is delayed",
@@ -171,6 +226,5 @@ export function longFaultText(fault: LongFault): string {
   }[kind];
   const pauses =
     pausesAtMs.length === 0 ? "" : `, with all nodes paused for ${durationText(pausesAtMs.length * pauseMs)} of it`;
-  const start = `when ${message.from} sends ${message.kind} to ${message.to}`;
   return `${start}, ${what} for ${durationText(endsAtMs - message.atMs)}${pauses}`;
 }

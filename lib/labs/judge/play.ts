@@ -1,6 +1,6 @@
 /** Simulates one run of a lab, and checks its rules. */
 import { always } from "../../protocol";
-import type { AnyProtocol, Millis, NodeId, World } from "../../protocol";
+import type { AnyProtocol, Data, Millis, NodeId, World } from "../../protocol";
 import { createRandom, simulate } from "../../sim";
 import type { Adversary, Fault, LiveRun, Run, SimulateOptions } from "../../sim";
 import { orderedByDefault } from "../../sim/validate";
@@ -20,7 +20,7 @@ import type {
 } from "../scene";
 import { checkedScene } from "./checked-scene";
 import { floodRule, watchForFloods } from "./floods";
-import { faultsOf, planLongFault, recordedMsOf, timelineOf, turnsOf } from "./long-faults";
+import { aimsAtWrites, faultsOf, planLongFault, recordedMsOf, servicesUnder, timelineOf, turnsOf } from "./long-faults";
 import type { LongFault } from "./long-faults";
 import { MessageGroups } from "./message-groups";
 
@@ -93,7 +93,7 @@ function withScene(setup: Setup): PreparedRun {
     workload.filter(() => !omittedIndices.has(itemCount++));
   const seed = sceneSeedOf(setup);
   const draw = { seed, random: createRandom(seed, "cast"), shrinkable };
-  const ownScene = checkedScene(trial, longFault ? { ...draw, longFault: timelineOf(longFault) } : draw);
+  const ownScene = checkedScene(trial, longFault ? { ...draw, longFault: { ...timelineOf(longFault), seed: setup.seed } } : draw);
   const scene = longFault ? withRoomFor(longFault, ownScene) : ownScene;
   return { ...setup, scene, items: itemCount, system: systems(scene.config) };
 }
@@ -104,6 +104,7 @@ function withRoomFor(longFault: LongFault, scene: LabScene): LabScene {
   const events = Math.ceil(eventsMaxOf(scene) * (1 + longFault.seconds / 3));
   return {
     ...scene,
+    services: servicesUnder(longFault, scene),
     calmAtMs,
     minMs: Math.max(scene.minMs ?? 0, calmAtMs + 1000),
     limits: { ...scene.limits, events },
@@ -139,7 +140,10 @@ function groupsOf(setup: Setup, longFaults: LabLongFaults): MessageGroups {
     const groups = new MessageGroups();
     for (let run = 0; run < recording.runs; run++) {
       const preparedRun = withScene({ systems, trial, seed: firstSeed + run * seedStep, omitted: [] });
-      const watch = (liveRun: LiveRun): void => groups.watch(liveRun, preparedRun.seed, preparedRun.scene);
+      const watch: SimulationSettings["watch"] = (liveRun, stateOf) => {
+        groups.watch(liveRun, preparedRun.seed, preparedRun.scene);
+        if (longFaults.kinds.some(aimsAtWrites)) groups.watchWrites(liveRun, preparedRun.scene, stateOf);
+      };
       simulateScene(preparedRun, {
         watch,
         untilMs: recordedMsOf(longFaults),
@@ -190,7 +194,7 @@ interface SimulationSettings extends RunOverrides {
   /** Whether the run goes on after its goal. */
   readonly goesOn: boolean;
   /** For a recording: its listener, its end, and whether it goes beyond that end until the goal is reached. */
-  readonly watch?: (run: LiveRun) => void;
+  readonly watch?: (run: LiveRun, stateOf: (node: NodeId) => Data) => void;
   readonly untilMs?: Millis;
   readonly waitsForGoal?: boolean;
 }
@@ -227,7 +231,7 @@ function simulateScene(preparedRun: PreparedRun, settings: SimulationSettings): 
     for (const fault of longFault ? faultsOf(longFault, run.nodes) : []) run.inject(fault);
     observations.script = scene.script?.(run, system);
     watchForFloods(run, config.servers, limits.perSecond ?? 5000, (flood) => (observations.flood ??= flood));
-    settings.watch?.(run);
+    settings.watch?.(run, (node) => observations.world?.state(node) ?? null);
     observations.script?.advance();
   };
   const until = (world: World): boolean => {
@@ -300,8 +304,11 @@ function findProblem(
   return undecidedProblem && { ...undecidedProblem, kind: "undecided" };
 }
 
+/** How JavaScript engines word a slip in a program, as opposed to a refusal that a lab's author has written. */
+const slipPattern = /^Cannot (?:read|set|destructure) |^can't (?:access|find) |is not (?:a function|iterable|defined)|is not an object \(/i;
+
 /**
- * Converts a handler's error into a finding. If a service or client throws on a server's message, the message is
+ * Converts a handler's error into a finding. If a service or client refuses a server's message, the message is
  * blamed.
  */
 export function errorFinding({ node, input, message, reason, cause }: HandlerError, { config }: LabScene): Finding {
@@ -310,6 +317,10 @@ export function errorFinding({ node, input, message, reason, cause }: HandlerErr
   if (input.kind !== "message" || !config.servers.includes(input.from))
     return { kind: "error", rule: labErrorRule, sentence: `the lab's own node ${node} failed: ${firstLine}` };
   const explanation = (cause instanceof Error ? cause.message : reason).split("\n")[0]!.slice(0, 300);
+  if (slipPattern.test(explanation)) {
+    const sentence = `the lab's own node ${node} failed on ${briefMessage(input.message, 100)} from ${input.from}: ${explanation}`;
+    return { kind: "error", rule: labErrorRule, sentence };
+  }
   const sentence = `${input.from} sends ${briefMessage(input.message, 100)} to ${node}, which refuses it: ${explanation}`;
   return { kind: "error", rule: "messages have the form that their receiver expects", sentence };
 }

@@ -9,30 +9,34 @@ import { unguarded } from "./checked-scene";
 import { longFaultCountOf } from "./play";
 import type { JudgedRun } from "./play";
 
-/** Handlers' remarks are read from this many first runs of each trial, and from a run that fails. */
-const runsToInspect = 3;
 /** An answer can make any number of remarks. */
 const maxHandlerRemarks = 3;
 
+/** One run's remarks, as plain data. `ofPass` says why its pass is empty, and is missing if it has not passed. */
+export interface RunRemarks {
+  readonly ofHandlers: readonly string[];
+  readonly ofPass?: readonly string[];
+}
+
+/** @param readsHandlers whether to read the handlers' remarks even if the run has passed */
+export function runRemarksOf(judgedRun: JudgedRun, readsHandlers: boolean): RunRemarks {
+  const { run, finding } = judgedRun;
+  // The simulator's other remarks are about the judge's own options and wrappers.
+  const others = finding || readsHandlers ? new Set(remarksOnRun(run, true)) : undefined;
+  return {
+    ofHandlers: others ? run.remarks.filter((remark) => !others.has(remark)) : [],
+    ...(!finding && { ofPass: [...emptyPassesOf(judgedRun), ...untriedLongFaults(judgedRun)] }),
+  };
+}
+
 export class StageRemarks {
   private readonly ofHandlers = new Set<string>();
-  /** By trial: how many runs have passed, and why their pass is empty. */
-  private readonly passes = new Map<LabTrial, { readonly count: number; readonly remarks: readonly string[] }>();
+  /** By trial: why its pass is empty. */
+  private readonly passes = new Map<LabTrial, readonly string[]>();
 
-  add(judgedRun: JudgedRun): void {
-    const { trial, run, finding } = judgedRun;
-    const earlier = this.passes.get(trial);
-    if (finding || (earlier?.count ?? 0) < runsToInspect) {
-      // The simulator's other remarks are about the judge's own options and wrappers.
-      const others = new Set(remarksOnRun(run, true));
-      for (const remark of run.remarks) if (!others.has(remark)) this.ofHandlers.add(remark);
-    }
-    if (finding) return;
-    const remarks = [...emptyPassesOf(judgedRun), ...untriedLongFaults(judgedRun)];
-    this.passes.set(trial, {
-      count: (earlier?.count ?? 0) + 1,
-      remarks: remarksOfBoth(earlier?.remarks ?? remarks, remarks),
-    });
+  add(trial: LabTrial, { ofHandlers, ofPass }: RunRemarks): void {
+    for (const remark of ofHandlers) this.ofHandlers.add(remark);
+    if (ofPass) this.passes.set(trial, remarksOfBoth(this.passes.get(trial) ?? ofPass, ofPass));
   }
 
   /** The field of a verdict; it is missing if there is no remark. */
@@ -40,7 +44,7 @@ export class StageRemarks {
     const remarks = [
       ...[...this.ofHandlers].slice(0, maxHandlerRemarks),
       ...[...this.passes].flatMap(([{ title }, pass]) =>
-        pass.remarks.map((text) => `The lab's trial "${title}": ${text}`),
+        pass.map((text) => `For the lab's author (the answer needs no change), on the trial "${title}": ${text}`),
       ),
     ];
     return remarks.length === 0 ? {} : { remarks };

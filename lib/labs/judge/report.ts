@@ -14,6 +14,7 @@ import { readSteps } from "../story/steps";
 import type { RunStep } from "../story/steps";
 import { storyboardOf } from "../story/storyboard";
 import { evidenceLines, framesLines } from "../story/text";
+import { waitsOf } from "../story/waits";
 import { longFaultText } from "./long-faults";
 import type { LongFault } from "./long-faults";
 import { deadlineOf, errorFinding } from "./play";
@@ -112,7 +113,8 @@ export function failureWithStoryboard(
     links: replay.linksLeftCut ?? [],
   });
   const { shrunkMoveCount: needed, isQuiet = false } = replay;
-  const storyboard = storyboardOf({ steps, story, frames, cutsAt, clients, kind, about, needed, isQuiet });
+  const withWaits = waitsOf(traced.trace, steps, frames, scene, shouldShowTimes(replay));
+  const storyboard = storyboardOf({ steps, story, frames, cutsAt, withWaits, clients, kind, about, needed, isQuiet });
   const size = replay.size ?? storyboard.steps;
   const run = {
     traced,

@@ -8,7 +8,8 @@ import { counted } from "../../verify/explore/limits";
 import type { LabScore, LabSystem, LabSystems, LabTrial } from "../scene";
 import { eventsMaxOf, play, scoreText, prepareRun } from "./play";
 import type { JudgedRun } from "./play";
-import { StageRemarks } from "./remarks";
+import { runRemarksOf, StageRemarks } from "./remarks";
+import type { RunRemarks } from "./remarks";
 import { briefFailure, failureWithStoryboard, passWithRun } from "./report";
 import type { LabVerdict, StoredFailure } from "./report";
 import {
@@ -79,14 +80,49 @@ export function memoiseSystems(createSystem: LabSystems): LabSystems {
   };
 }
 
+/** All that a verdict needs to know of a run that broke no rule. */
+interface RunSummary extends RunRemarks, Pick<JudgedRun, "scores" | "reachedSituation"> {}
+
+/**
+ * A finished part of a stage, as plain data. Part 0 is the exhaustive search, with the text of its coverage, and the
+ * runs follow in their order. A run that could not be decided is null.
+ */
+export type StagePart = string | RunSummary | null;
+
+/** Handlers' remarks are read from this many first runs of each trial. */
+const runsToInspect = 3;
+
+const playSeed = (plan: StagePlan, systems: LabSystems, seed: number): JudgedRun =>
+  play({ systems, trial: trialOf(plan, seed)!, seed, omitted: [], seedStep: plan.seeds.step });
+
+function summaryOf(judgedRun: JudgedRun, { seeds }: StagePlan, { seedFrom = 0 }: StageOptions): RunSummary {
+  const { seed, scores, reachedSituation } = judgedRun;
+  return { scores, reachedSituation, ...runRemarksOf(judgedRun, Math.floor(seed / seeds.step) - seedFrom <= runsToInspect) };
+}
+
+/** Returns a function that plays one part of the stage, whatever was played before. It returns undefined for a failure. */
+export function partsOf(plan: StagePlan, createSystem: LabSystems, options: StageOptions): (index: number) => StagePart | undefined {
+  const [systems, seeds] = [memoiseSystems(createSystem), plannedSeeds(plan, options)];
+  return (index) => {
+    if (index === 0) {
+      const searchResult = plan.search?.(systems, options.thorough === true) ?? "";
+      return typeof searchResult === "string" ? searchResult : undefined;
+    }
+    const judgedRun = playSeed(plan, systems, seeds[index - 1]!);
+    if (judgedRun.finding === undefined) return summaryOf(judgedRun, plan, options);
+    return judgedRun.finding.kind === "undecided" ? null : undefined;
+  };
+}
+
 /**
  * Runs the stage's exhaustive search, if any, and then its seeds up to the first failure.
+ * @param finished the first parts, if other cores have played them
  * @throws OptionError if `options.seed` does not belong to this stage
  */
-export function judgeStage(plan: StagePlan, createSystem: LabSystems, options: StageOptions): LabVerdict {
+export function judgeStage(plan: StagePlan, createSystem: LabSystems, options: StageOptions, finished: readonly StagePart[] = []): LabVerdict {
   const systems = memoiseSystems(createSystem);
   if (options.seed !== undefined) return judgeSeed(plan, systems, options.seed, options.shrink !== false);
-  const searchResult = plan.search?.(systems, options.thorough === true) ?? "";
+  const searchResult = (finished[0] as string | undefined) ?? plan.search?.(systems, options.thorough === true) ?? "";
   if (typeof searchResult !== "string") return searchResult;
   const seeds = plannedSeeds(plan, options);
   const reachedTrials = new Set<LabTrial>();
@@ -95,14 +131,19 @@ export function judgeStage(plan: StagePlan, createSystem: LabSystems, options: S
   const remarks = new StageRemarks();
   let scores: readonly LabScore[] = [];
   for (const [done, seed] of seeds.entries()) {
-    // `omitted` lists workload items to leave out. A run has a `finding` unless it passes.
-    const judgedRun = play({ systems, trial: trialOf(plan, seed)!, seed, omitted: [], seedStep: plan.seeds.step });
-    remarks.add(judgedRun);
-    if (judgedRun.finding?.kind === "undecided") undecidedRuns.set(judgedRun.trial, judgedRun);
-    else if (judgedRun.finding) return reportFailure(judgedRun, options.shrink !== false, plan.seeds.step);
-    else passedTrials.push(judgedRun.trial);
-    if (judgedRun.reachedSituation) reachedTrials.add(judgedRun.trial);
-    if (judgedRun.scores.length > 0) ({ scores } = judgedRun);
+    const trial = trialOf(plan, seed)!;
+    let summary = finished[done + 1] as RunSummary | null | undefined;
+    if (!summary) {
+      // A run has a `finding` unless it passes.
+      const judgedRun = playSeed(plan, systems, seed);
+      if (judgedRun.finding?.kind === "undecided") undecidedRuns.set(trial, judgedRun);
+      else if (judgedRun.finding) return reportFailure(judgedRun, options.shrink !== false, plan.seeds.step);
+      summary = summaryOf(judgedRun, plan, options);
+    }
+    remarks.add(trial, summary);
+    if (summary.ofPass) passedTrials.push(trial);
+    if (summary.reachedSituation) reachedTrials.add(trial);
+    if (summary.scores.length > 0) ({ scores } = summary);
     options.onProgress?.(done + 1, seeds.length);
   }
   for (const [trial, judgedRun] of undecidedRuns)
@@ -124,7 +165,7 @@ function judgeSeed(plan: StagePlan, systems: LabSystems, seed: number, shrink: b
   const trial = trialOf(plan, seed);
   if (!trial)
     throw new OptionError("seed", seed, `a seed of this stage, such as ${plan.seeds.step + plan.seeds.first}`);
-  const judgedRun = play({ systems, trial, seed, omitted: [], seedStep: plan.seeds.step });
+  const judgedRun = playSeed(plan, systems, seed);
   return judgedRun.finding
     ? reportFailure(judgedRun, shrink)
     : { ...passWithRun(judgedRun, replayWithStates(judgedRun)), scores: judgedRun.scores, ...remarksOn(judgedRun) };
@@ -164,7 +205,7 @@ function reportFailure(firstFailure: JudgedRun, shrink: boolean, seedStep?: numb
 
 function remarksOn(judgedRun: JudgedRun): Pick<LabVerdict, "remarks"> {
   const remarks = new StageRemarks();
-  remarks.add(judgedRun);
+  remarks.add(judgedRun.trial, runRemarksOf(judgedRun, true));
   return remarks.asField;
 }
 

@@ -162,7 +162,7 @@ export class Frames {
   }
 }
 
-const timeText = (ms: number): string => (ms < 100_000 ? `${Math.round(ms)} ms` : `${Math.round(ms / 100) / 10} s`);
+export const timeText = (ms: number): string => (ms < 100_000 ? `${Math.round(ms)} ms` : `${Math.round(ms / 100) / 10} s`);
 
 /**
  * A received message's name. Every reply to a call has the kind `ok`, even a refusal, so a reply is named by its result
@@ -180,6 +180,7 @@ function nameOf({ message, sentIn }: RunStep): string {
 function titleOf(step: RunStep): string {
   const { first, node, from, sentIn, number, arrival, timerSet, abandons } = step;
   if (first.kind === "start") return `${node} ${step.isRestart ? "restarts after a crash" : "starts"}`;
+  if (step.heldSince) return `${node} carries out ${nameOf(step)} from ${from}, held since step ${step.heldSince.number}`;
   if (abandons) {
     const call = abandons.call ? ` for ${kindOf(abandons.call.message).slice(0, 40)} to ${abandons.call.to}` : "";
     return `${node}'s timeout of ${timeText(timerSet!.ms)}${call} expires, set in step ${timerSet!.step.number}`;
@@ -190,7 +191,7 @@ function titleOf(step: RunStep): string {
   }
   if (first.kind === "crash") return `${node} crashes`;
   const description = `${nameOf(step)} from ${from}`;
-  if (first.kind !== "deliver") return `${description} to ${node} is ${first.kind === "lose" ? "lost" : "duplicated"}`;
+  if (step.kind !== "deliver") return `${description} to ${node} is ${step.kind === "lose" ? "lost" : "duplicated"}`;
   const showsSendStep =
     sentIn !== undefined && (arrival !== undefined || (sentIn.isAtServer && sentIn.number < number - 1));
   return `${node} gets ${description}${arrival === "again" ? " again" : ""}${showsSendStep ? `, sent in step ${sentIn.number}` : ""}`;

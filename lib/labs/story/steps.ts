@@ -1,11 +1,14 @@
 /** Converts a trace into steps for a lab's storyboard. It reruns the handlers to get the state after each step. */
 import type { Data, Millis, NodeId } from "../../protocol";
+import { sameData } from "../../model/data";
 import { ownFields } from "../../model/own-fields";
 import { HandlerError } from "../../step";
 import type { Effect } from "../../step";
 import { stepAgain } from "../../trace/replay";
 import type { Traced } from "../../trace/replay";
 import type { TraceEvent } from "../../trace/trace";
+import { holdingKey } from "../holding";
+import type { HeldRequest, Holding } from "../holding";
 import type { LabSystem } from "../scene";
 import type { LabStep } from "./story";
 
@@ -29,6 +32,10 @@ export interface RunStep extends LabStep {
   readonly timerSet?: TimerSetting | undefined;
   /** For a timeout of sequential code: the timer of the call or the sleep that it cuts short. */
   readonly abandons?: TimerSetting | undefined;
+  /** Whether a service holds this step's request, and does not carry it out yet. */
+  readonly isHeld?: boolean;
+  /** If a service carries out a held request: the step in which that request arrived. */
+  readonly heldSince?: RunStep;
 }
 
 /** The step that set a timer, and the least time that it was set to. */
@@ -114,15 +121,25 @@ class StepReader {
     const { node, effectsKept } = event;
     const previousStep = this.lastStepOf(node);
     try {
+      const { count, lost, oldest } = heldIn(this.states.get(node) ?? null);
       const { state, effects } = stepAgain(this.run, this.states.get(node) ?? null, event);
       this.states.set(node, state);
       const view = this.servers.includes(node) ? shareStructure(previousStep?.view, this.system.viewOf(state)) : null;
       const sent = effects.slice(0, effectsKept).filter((effect) => effect.kind === "send");
-      return { after: shareStructure(previousStep?.after, ownFields(state)) as Data, view, effects, effectsKept, sent };
+      return { after: shareStructure(previousStep?.after, withoutHeld(ownFields(state))) as Data, view, effects, effectsKept, sent,
+isHeld: event.kind === "deliver" && !this.servers.includes(node) && heldIn(state).count > count,
+...(event.kind === "deliver" && heldIn(state).lost > lost && { kind: "lose" as const }),
+...(event.kind === "timer" && event.timer === holdingKey && oldest && this.carryingOut(node, oldest)) };
     } catch (error) {
       if (error instanceof HandlerError) return { error };
       throw error;
     }
+  }
+
+  /** A held request is carried out in a timer's step, which is shown as that request's delivery. */
+  private carryingOut(node: NodeId, { from, message }: HeldRequest): Partial<RunStep> | undefined {
+    const heldSince = this.steps.find((step) => step.isHeld && step.node === node && step.from === from && sameData(step.message, message));
+    return heldSince && { kind: "deliver", from, message, heldSince, sentIn: heldSince.sentIn! };
   }
 
   /** The timer of `node.within` is a sleep like any other, but its step begins by ending a call or a shorter sleep. */
@@ -184,6 +201,18 @@ class StepReader {
       step === undefined || step.kind === "crash" || (step.effectsKept !== undefined && lastIndex !== index);
     return isDown ? emptySnapshot : { state: step.after, view: step.view };
   }
+}
+
+/** The requests that a service holds because of a long fault, or because its handler has returned `notYet`. */
+function heldIn(state: Data): { readonly count: number; readonly lost: number; readonly oldest: HeldRequest | undefined } {
+  const { [holdingKey]: held, serving } = (state ?? {}) as { [holdingKey]?: Holding; serving?: { held?: Data[] } };
+  return { count: (held?.arrivals ?? 0) + (serving?.held?.length ?? 0), lost: held?.lost ?? 0, oldest: held?.requests?.[0] };
+}
+
+function withoutHeld(state: Data): Data {
+  if (typeof state !== "object" || state === null || !(holdingKey in state)) return state;
+  const { [holdingKey]: _held, ...fields } = state;
+  return fields;
 }
 
 /**

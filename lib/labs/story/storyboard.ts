@@ -15,7 +15,8 @@ import type { Attempt } from "./last-attempts";
 import type { RunStep } from "./steps";
 import { gainsOf, occurrences } from "./story";
 import type { LabNote, LabStory } from "./story";
-import { framesLines } from "./text";
+import { framesLines, shortenFrame } from "./text";
+import type { WithWaits } from "./waits";
 
 /** The priorities with which steps are chosen as frames. */
 const weights = {
@@ -59,6 +60,7 @@ export interface StorySource {
   readonly frames: Frames;
   /** Describes the network links that are cut at a frame. */
   readonly cutsAt: CutsAt;
+  readonly withWaits: WithWaits;
   readonly clients: ReadonlySet<NodeId>;
   readonly kind: LabEvidence["kind"];
   /** The value that the failure is about, such as an order's id. */
@@ -103,11 +105,11 @@ export function storyboardOf(source: StorySource): Storyboard {
     .filter(([step]) => isInShortPart(step) || notes.get(step)!.length > 0 || !isIdleTick(step))
     .toSorted(([a, weightA], [b, weightB]) => weightB - weightA || (b.number - a.number) * (hasEnding ? -1 : 1))
     .slice(0, maxFrames)
-    .map(([step, weight]) => {
+    .map(([step, weight], rank) => {
       const times = attempts.get(step)?.times;
       return {
         weight,
-        frame: { ...frames.of(step, notes.get(step)!, "brief"), ...(times !== undefined && { times }) },
+        frame: { ...frames.of(step, notes.get(step)!, "brief"), rank, ...(times !== undefined && { times }) },
       };
     });
   const columns = (story.columns ?? []).map(({ cell: _cell, ...column }) => column);
@@ -125,7 +127,7 @@ export function storyboardOf(source: StorySource): Storyboard {
     ...(lastProgress !== undefined && { lastProgress }),
     ...(scheduleLength !== undefined && scheduleLength > 0 && { lastFaulty: scheduleLength }),
   };
-  return { subject: story.subject, steps: stepCount, columns, frames: chosenFrames, ...(ending && { ending }) };
+  return { subject: story.subject, steps: stepCount, columns, frames: source.withWaits(chosenFrames), ...(ending && { ending }) };
 }
 
 /** Whether a timer fires, and is only set again. */
@@ -171,16 +173,6 @@ function fitFrames(
 
 const lineCount = (frames: readonly StoryFrame[], columns: Storyboard["columns"]): number =>
   framesLines({ frames: frames.map(withDummyLineNumbers), columns, file: "store.ts" }).length;
-
-/** A frame without the message's fields, and with only the first two actions and the notes. */
-function shortenFrame({ message: _message, actions, ...frame }: StoryFrame): StoryFrame {
-  const mainActions = actions.filter(({ kind }) => kind === "note" || kind === "crash" || kind === "error");
-  return {
-    ...frame,
-    actions: actions.filter((action, index) => index < 2 || mainActions.includes(action)),
-    isShort: true,
-  };
-}
 
 /**
  * The number of lines for the frames that precede the repeating steps. If most repeating steps are messages between
@@ -283,6 +275,7 @@ function weighSteps(source: StorySource, notes: Notes, clues: ReadonlySet<RunSte
 
 function weightWithoutNotes({ story, clients, about, steps }: StorySource, step: RunStep): number {
   if (clients.has(step.node) || step.number === 0 || step.kind === "duplicate") return 0;
+  if (step.heldSince && step.before !== step.after) return weights.restart;
   const isRelevantNode = story.nodes?.includes(step.node) ?? true;
   if (step.isRestart || step.effectsKept !== undefined) return isRelevantNode ? weights.restart : weights.minor;
   if (story.involves ? story.involves(step) : about !== undefined && mentionsValue(step, about))

@@ -3,11 +3,14 @@
  * the key steps of the failing run, each as a frame.
  */
 import { counted } from "../../text/plural";
+import { truncate } from "../../text/truncate";
 import type { LabEvidence, StoryAction, Storyboard, StoryBox, StoryFrame } from "../evidence";
 
 const lineWidth = 100;
 /** A longer file name is printed only in the first frame that has a line. */
 const maxFileNameLength = 13;
+/** In an abridged storyboard: how many frames keep their details, and how long a final state may be. */
+const [fullFrames, maxStateLength] = [4, 160];
 const indent = "       ";
 
 /** Wraps parts into lines, and splits only a part that is too long for one line. */
@@ -23,16 +26,53 @@ function wrapParts(parts: readonly string[], firstPrefix: string, laterPrefix: s
 
 const wrapParagraph = (text: string): readonly string[] => wrapParts(text.split(" "), "  ", "    ");
 
-/** The broken rule, what happened, the storyboard, and how the run was found. */
-export function evidenceLines(evidence: LabEvidence, sentence: string, seed: number | undefined): readonly string[] {
+/** The broken rule, what happened, the storyboard, and how the run was found; if possible in `maxLines`. */
+export function evidenceLines(evidence: LabEvidence, sentence: string, seed: number | undefined, maxLines = Infinity): readonly string[] {
   const { rule, situation, isShrunk, storyboard } = evidence;
   const details = [...(seed === undefined ? [] : [`seed ${seed}`]), ...(isShrunk ? ["then shrunk"] : [])];
-  return [
+  const lines = [
     ...wrapParagraph(`${evidence.kind === "undecided" ? "Undecided" : "Broken"} rule: ${rule}`),
     ...wrapParagraph(`What happened: ${sentence}`),
     ...(storyboard ? storyboardLines(storyboard) : []),
     ...wrapParagraph(`Found by: ${situation}${details.length === 0 ? "" : ` (${details.join(", ")})`}`),
   ];
+  const shorter = lines.length > maxLines && storyboard && abridged(storyboard);
+  return shorter ? evidenceLines({ ...evidence, storyboard: shorter }, sentence, seed, maxLines) : lines;
+}
+
+/** A frame without the message's fields, and with only the first two actions and the notes. */
+export function shortenFrame({ message: _message, actions, ...frame }: StoryFrame): StoryFrame {
+  const mainActions = actions.filter(({ kind }) => kind === "note" || kind === "crash" || kind === "error");
+  return {
+    ...frame,
+    actions: actions.filter((action, index) => index < 2 || mainActions.includes(action)),
+    isShort: true,
+  };
+}
+
+/** The storyboard without its least important detail. Undefined if nothing can be spared. */
+function abridged(storyboard: Storyboard): Storyboard | undefined {
+  const { frames, ending } = storyboard;
+  if (ending && (ending.repeats.length > 3 || ending.repeats.some(({ isShort }) => !isShort)))
+    return { ...storyboard, ending: { ...ending, repeats: ending.repeats.slice(0, 3).map(shortenFrame) } };
+  if (ending?.states.some(({ text }) => text.length > maxStateLength)) {
+    const states = ending.states.map(({ node, text }) => ({ node, text: truncate(text, maxStateLength - 1) }));
+    return { ...storyboard, ending: { ...ending, states } };
+  }
+  const leastFirst = frames.toSorted((one, other) => (other.rank ?? 0) - (one.rank ?? 0));
+  const long = leastFirst.slice(0, -fullFrames).find(({ isShort }) => !isShort);
+  if (long) return { ...storyboard, frames: frames.map((frame) => (frame === long ? shortenFrame(frame) : frame)) };
+  if (frames.length <= 2) return undefined;
+  // The next frame takes over what this one says about waits and links.
+  const index = frames.indexOf(leastFirst[0]!);
+  const [dropped, next] = [frames[index]!, frames[index + 1]];
+  const links = next?.when?.includes("links ") ? undefined : /links .*/.exec(dropped.when ?? "")?.[0];
+  const heir = next && {
+    ...next,
+    waits: [...(dropped.waits ?? []), ...(next.waits ?? [])],
+    ...(links && { when: next.when === undefined ? links : `${next.when}, ${links}` }),
+  };
+  return { ...storyboard, frames: frames.toSpliced(index, 2, ...(heir ? [heir] : [])) };
 }
 
 function storyboardLines(storyboard: Storyboard): readonly string[] {
@@ -73,6 +113,7 @@ export function framesLines({
   const firstWithLine = frames.find(({ actions }) => actions.some(({ line }) => line !== undefined));
   return frames.flatMap((frame, frameIndex) => {
     const lines = frameLines(frame, frame === firstWithLine || file.length <= maxFileNameLength ? `${file}:` : "line ");
+    lines.unshift(...(frame.waits ?? []).flatMap((wait) => wrapParts([wait], "    … ", indent)));
     const boxes = texts[frameIndex]!;
     const isEmpty = frame.cells.every((cell) => cell.boxes.every((box) => box === null));
     if (frameIndex === 0 ? isEmpty : boxes === texts[frameIndex - 1]) return lines;

@@ -209,7 +209,7 @@ async function writeExercises(loader, modules) {
     const { hints: _hints, harm: _harm, checks, ...metadata } = loader.exerciseOf({ id, path, text });
     const outline = {
       ...metadata,
-      checks: checks.map(({ name, kind, points, stage }) => ({ name, kind, points, stage })),
+      checks: checks.map(({ name, kind, points, stage, partCounts }) => ({ name, kind, points, stage, partCounts })),
     };
     const { imports = [] } = outline;
     const values = imports.length === 0 ? null : await libraryValues(root, imports);

@@ -68,6 +68,8 @@ export interface ExerciseChecker<CheckOptions = void> {
     answer: string,
     options: CheckOptions,
     failingRuns: StageCheckOptions["kept"],
+    /** The stage that the last check reached. */
+    firstStage?: number,
   ): Promise<ExerciseResult>;
 }
 
@@ -123,7 +125,8 @@ export class Attempts<CheckOptions = void> {
   /** Checks the answer and records the result. */
   async check(id: string, options: CheckOptions): Promise<ExerciseResult> {
     const { path, content, version, pristine } = await this.answers.read(id);
-    const result = await this.checker.check(id, content, options, (await this.all())[id]?.kept);
+    const earlier = (await this.all())[id];
+    const result = await this.checker.check(id, content, options, earlier?.kept, earlier?.stage);
     const { score, maxScore, checks, stages, isQuick } = result;
     // These four fields describe a failing run. The stored result omits them, since another check reproduces it.
     const storedChecks = checks.map(({ run: _run, replay: _replay, stepped: _stepped, keep: _keep, ...rest }) => rest);

@@ -11,7 +11,9 @@ import type { Outline } from "./score";
 import { startedFrom } from "./stages";
 import { steppedCase } from "./feedback/stepped-case";
 import { withLines } from "./feedback/story-lines";
-import { emptyJudgeReport } from "./processes/messages";
+import { isLab, judgeLab } from "./processes/lab-schedule";
+import type { LabScheduleOptions, StartJudge } from "./processes/lab-schedule";
+import { emptyJudgeReport, tookLonger } from "./processes/messages";
 import type {
   ChecksModule,
   JudgeReport,
@@ -84,7 +86,7 @@ export interface AnswerToCheck {
 }
 
 /** Options of `checkAnswer`. */
-export interface CheckAnswerOptions extends StageCheckOptions, CheckProgressOptions {
+export interface CheckAnswerOptions extends StageCheckOptions, Omit<CheckProgressOptions, "onPart">, LabScheduleOptions {
   /** Added to all seeds. Default 0. */
   readonly seedOffset?: number;
   /** Which failing runs are drawn. With "none", no story is played either. Default: the smallest. */
@@ -160,20 +162,34 @@ export async function checkAnswer(
     ...(only === undefined ? {} : { only }),
     ...(verdictOf === undefined ? {} : { verdictOf }),
   };
-  const report: JudgeReport =
-    compiled.kind === "refused"
-      ? { ...emptyJudgeReport(), problems: [...compiled.problems] }
-      : await parts.judge(
-          { checks, judgement: { script: compiled.script, ...judgement } },
-          { timeMsMax, memoryMbMax },
-          root,
-          { onProgress, signal },
-        );
+  const endMs = performance.now() + timeMsMax;
+  const start: StartJudge = async (further, watch) => {
+    if (compiled.kind === "refused") return { ...emptyJudgeReport(), problems: [...compiled.problems] };
+    // All judges of an answer share its time.
+    const leftMs = Math.max(1, Math.ceil(endMs - performance.now()));
+    const task = { checks, judgement: { script: compiled.script, ...judgement, ...further } };
+    const own = await parts.judge(task, { timeMsMax: leftMs, memoryMbMax }, root, watch);
+    const withWholeLimit = (text: string): string => text.replace(`the answer ${tookLonger(leftMs)}`, `the answer ${tookLonger(timeMsMax)}`);
+    return { ...own, unfinished: own.unfinished.map(withWholeLimit) };
+  };
+  const resultsOf = (own: JudgeReport): readonly CheckResult[] =>
+    own.results.map(({ stepped: _unvalidated, ...check }) =>
+      instrumented ? withSourceLines(check, own.cases?.get(check.name), instrumented.file) : check,
+    );
+  const earlyVerdictOf = (own: JudgeReport): CheckResult | undefined => {
+    if (own.problems.length + own.unfinished.length > 0) return undefined;
+    const all = resultsOf(own);
+    // The whole run is too large to go with every report of progress.
+    const { run: _run, keep: _keep, replay: _replay, ...verdict } = all.findLast(({ passed }) => !passed) ?? all.at(-1)!;
+    return verdict;
+  };
+  const report =
+    isLab(exercise) && (only ?? verdictOf ?? seed) === undefined
+      ? await judgeLab(start, exercise, options, earlyVerdictOf)
+      : await start({}, { onProgress, signal });
   // `unfinished` lists the exceeded limits. `judged` has both lists as of the last verdict, without later errors.
   const { problems, unfinished } = report.judged ?? report;
-  const results = report.results.map(({ stepped: _unvalidated, ...check }): CheckResult =>
-    instrumented ? withSourceLines(check, report.cases?.get(check.name), instrumented.file) : check,
-  );
+  const results = resultsOf(report);
   if (unfinished.length > 0) {
     const reportedNames = new Set(results.map(({ name }) => name));
     const interruptedCheck = exercise.checks.find(({ name }) => !reportedNames.has(name) && (only ?? name) === name);

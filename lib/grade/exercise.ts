@@ -3,6 +3,7 @@
  * exports one by default: `export default grading.exercise({ … })`.
  */
 import type { LabEvidence } from "../labs/evidence";
+import type { StagePart } from "../labs/judge/stage";
 import type { Data } from "../model/data";
 import type { SimulateOptions } from "../sim/options";
 import type { Traced } from "../trace/replay";
@@ -66,6 +67,8 @@ export interface Setting {
   readonly seed?: number;
   /** Reports the check's progress; may be called any number of times. */
   readonly onProgress?: (done: number, total: number) => void;
+  /** For a lab's check: its first parts, which other cores have played. */
+  readonly finished?: readonly StagePart[] | undefined;
 }
 
 /** One test of an answer, with the points that it awards. */
@@ -86,6 +89,10 @@ export interface Check {
   run(answer: Answer, setting: Setting): Outcome;
   /** Replays an earlier failure from its stored `Outcome.keep`. Returns undefined if that is no longer possible. */
   again?(answer: Answer, storedFailure: Data): Outcome | undefined;
+  /** For a lab's check: how many parts its quick and its thorough form have. Cores can share the parts. */
+  readonly partCounts?: readonly [quick: number, thorough: number] | undefined;
+  /** Returns a function that plays one of these parts, and returns undefined if it fails. */
+  parts?(answer: Answer, setting: Setting): (index: number) => StagePart | undefined;
   /** The check's stage, from 1. */
   readonly stage?: number;
 }

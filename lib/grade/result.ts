@@ -69,6 +69,8 @@ export interface CheckProgress {
   readonly check: string;
   /** The running check's stage, from 1. */
   readonly stage?: number;
+  /** The verdict on the stage that was checked ahead of earlier ones. It counts only if they pass. */
+  readonly early?: CheckResult;
 }
 
 /** The result of one check. */

@@ -7,7 +7,7 @@ import type { CheckResult, ExerciseResult } from "./result";
 
 /** An exercise without the code of its checks: plain data that is enough to compile and score an answer. */
 export interface Outline extends Omit<Exercise, "checks" | "hints" | "harm" | "notation"> {
-  readonly checks: readonly Pick<Check, "name" | "kind" | "points" | "stage">[];
+  readonly checks: readonly Pick<Check, "name" | "kind" | "points" | "stage" | "partCounts">[];
 }
 
 /** The fields of a result that do not come from its checks. */

@@ -7,7 +7,7 @@ import { grading } from "distlab";
 import { withoutOptional } from "../../course/optional-exercises";
 import { answerOrStubPath, answerPath, prepareAnswers } from "../../work/disk/answers";
 import { makeFolder } from "../../work/disk/files";
-import { openLearnersWork, type DiskCheckOptions } from "../../work/disk/grader";
+import { learnersCores, openLearnersWork, type DiskCheckOptions } from "../../work/disk/grader";
 import { courseFoldersOf, displayPath, saveFailureReporter } from "../context";
 import type { Context } from "../context";
 import { exitCodes, UsageError } from "../errors";
@@ -191,8 +191,17 @@ async function checkWithProgress(
   signal: AbortSignal,
 ): Promise<grading.ExerciseResult> {
   const status = new StatusLine(context.error);
-  const onProgress = ({ share, check }: grading.CheckProgress): void =>
+  let awaitsEarly = flags.json !== true;
+  const onProgress = ({ share, check, early }: grading.CheckProgress): void => {
+    // With only one stage before it, the whole report follows in a moment.
+    if (awaitsEarly && early && early.stage! > 2) {
+      awaitsEarly = false;
+      status.clear();
+      context.error.line(early.passed ? `✓ Stage ${early.stage}: ${early.name}` : grading.explainCheck(early, { emphasis: terminalStyles(context.error) }));
+      context.error.line(`Stage ${early.stage} was checked first. Checking the earlier stages…\n`);
+    }
     status.show(`[${"#".repeat(Math.floor(share * barWidth)).padEnd(barWidth)}] ${check}`);
+  };
   const { types, timeout, stage, thorough } = flags;
   const options = { seedOffset: seedOffset(flags.seedFrom), types, timeMsMax: timeout && timeout * 1000, stage };
   try {
@@ -225,7 +234,7 @@ function runChecks(
       drawings: "all",
     });
   }
-  if (overrideFile !== undefined) return grading.checkFile({ root, id, path, ...options });
+  if (overrideFile !== undefined) return grading.checkFile({ root, id, path, cores: learnersCores(), firstStage: options.stage, ...options });
   if (root === learner && !existsSync(answerPath(courseFoldersOf(context), id))) {
     context.error.line(
       `exercises/${id}.ts is missing, so the original file is checked: distlab reset ${id} restores it`,

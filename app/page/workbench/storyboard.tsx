@@ -136,9 +136,15 @@ function onKeyDown(event: KeyboardEvent): void {
 export function StoryboardTable(properties: Properties): JSX.Element {
   const { subject, columns, frames, ending } = properties.story;
   const renderRows = (rowFrames: readonly StoryFrame[]): JSX.Element[] =>
-    rowFrames.map((frame, index) => (
-      <FrameRow key={index} {...properties} frame={frame} previous={rowFrames[index - 1]} />
-    ));
+    rowFrames.flatMap((frame, index) => [
+      ...(frame.waits ?? []).map((wait) => (
+        <tr key={`${index} ${wait}`} class="story-wait">
+          <th scope="row" aria-label="meanwhile">…</th>
+          <td colSpan={columns.length + 1}>{wait}</td>
+        </tr>
+      )),
+      <FrameRow key={index} {...properties} frame={frame} previous={rowFrames[index - 1]} />,
+    ]);
   const noteRow = (content: JSX.Element): JSX.Element => (
     <tr class="story-note">
       <td colSpan={columns.length + 2}>{content}</td>

@@ -13,7 +13,7 @@ import { Banners } from "../views/chapter/banners";
 import { CheckButton, Points } from "../views/exercise/check-bar";
 import { HintsAndHelp, Solution } from "../views/exercise/outcome";
 import { CodePane } from "./code-pane";
-import { StagePane, type CheckedAnswer } from "./stage-pane";
+import { EarlyPane, StagePane, type CheckedAnswer } from "./stage-pane";
 import type { HighlightedStep } from "./step";
 import style from "./workbench.css" with { type: "text" };
 
@@ -133,16 +133,18 @@ function WorkbenchLayout({ session, isOpen }: Properties): JSX.Element {
     setShowsHints(false);
     selectedStep.value = null;
   }, [phase]);
+  const early = phase.kind === "checking" ? session.grading.progress.value?.early : undefined;
+  const notices = (<>
+        {isOpen ? <Banners chapter={session.chapter} /> : null}
+        {phase.kind === "failed" ? <p class="bad">The check failed: {phase.reason}</p> : null}
+        {showsHints ? <Hints session={session} /> : null}
+</>);
   return (
     <main class="workbench exercise" ref={element} tabIndex={-1} aria-label="Workbench">
       <style>{style}</style>
       <Header session={session} showsHints={showsHints} onToggleHints={() => setShowsHints(!showsHints)} />
       <CodePane session={session} selectedStep={selectedStep} />
-      <StagePane key={checkedAnswer?.key} {...{ session, selectedStep, checkedAnswer }}>
-        {isOpen ? <Banners chapter={session.chapter} /> : null}
-        {phase.kind === "failed" ? <p class="bad">The check failed: {phase.reason}</p> : null}
-        {showsHints ? <Hints session={session} /> : null}
-      </StagePane>
+{early ? <EarlyPane {...{ session, selectedStep, early }}>{notices}</EarlyPane> : <StagePane key={checkedAnswer?.key} {...{ session, selectedStep, checkedAnswer }}>{notices}</StagePane>}
     </main>
   );
 }

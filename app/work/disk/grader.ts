@@ -2,6 +2,7 @@
  * Connects the learner's work on disk to the library's grader. The server and the command line both use it, so they
  * share points and opened hints.
  */
+import { availableParallelism, totalmem } from "node:os";
 import { grading } from "distlab";
 import type { Grader } from "../../course/contract";
 import { Answers } from "../answers";
@@ -18,6 +19,12 @@ export type DiskCheckOptions = Pick<
   "seedOffset" | "types" | "timeMsMax" | "lines" | "isQuick" | "stage" | "onProgress" | "signal"
 >;
 
+/** How many cores share a lab's runs: up to eight, with a gigabyte of memory for each. */
+export function learnersCores(): number {
+  const gigabytes = Math.min(totalmem(), process.constrainedMemory() || Infinity) / 2 ** 30;
+  return Math.max(1, Math.min(8, availableParallelism(), Math.floor(gigabytes)));
+}
+
 const readText = async (path: string): Promise<string | null> => (await readIfPresent(path))?.toString("utf8") ?? null;
 
 const createChecker = (folders: CourseFolders): ExerciseChecker<DiskCheckOptions> => ({
@@ -28,8 +35,8 @@ const createChecker = (folders: CourseFolders): ExerciseChecker<DiskCheckOptions
   },
   solution: (id) => readText(grading.exerciseFiles(folders.course, id).solution),
   stageSolution: (id, stage) => readText(grading.stageSolution(folders.course, id, stage)),
-  check: (id, _answer, options, failingRuns) =>
-    grading.checkFile({ root: folders.course, id, path: answerOrStubPath(folders, id), kept: failingRuns, ...options }),
+  check: (id, _answer, options, failingRuns, firstStage) =>
+    grading.checkFile({ root: folders.course, id, path: answerOrStubPath(folders, id), kept: failingRuns, firstStage: options.stage ?? firstStage, cores: learnersCores(), ...options }),
 });
 
 /** A learner's answers, attempts, progress and predictions. */

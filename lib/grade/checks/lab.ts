@@ -4,7 +4,7 @@ import { longFaultKinds } from "../../labs/judge/long-faults";
 import { labErrorRule } from "../../labs/judge/play";
 import type { LabVerdict, StoredFailure } from "../../labs/judge/report";
 import { withOwnFields } from "../../labs/judge/report";
-import { judgeStage, replayFailure, stageSeeds, trialOf } from "../../labs/judge/stage";
+import { judgeStage, partsOf, replayFailure, stageSeeds, trialOf } from "../../labs/judge/stage";
 import type { StagePlan } from "../../labs/judge/stage";
 import type { LabLongFaults, LabSystems, LabTrial } from "../../labs/scene";
 import type { Data } from "../../model/data";
@@ -102,16 +102,20 @@ function validateLongFaults(path: string, longFaults: LabLongFaults): void {
 function createStageCheck(stage: LabStage, number: number, options: LabOptions): Check {
   const { claim, points, hint, trials, search, seeds = stageSeeds(number) } = stage;
   const plan = { trials, seeds, ...(search && { search }) };
+  const partCount = (form: 0 | 1): number => trials.reduce((sum, { runs }) => sum + runs[form], 1);
   return {
     name: claim,
     kind: "seeds",
     points,
     ...(hint !== undefined && { hint }),
-    run(answer, { isQuick = false, isBrief = false, seedOffset, seed, onProgress }) {
+    partCounts: [partCount(0), partCount(1)],
+    parts: (answer, { isQuick = false, seedOffset }) =>
+      partsOf(plan, systemsOf(answer, options), { thorough: !isQuick, seedFrom: seedOffset }),
+    run(answer, { isQuick = false, isBrief = false, seedOffset, seed, onProgress, finished }) {
       const baseOptions = { thorough: !isQuick, shrink: !isBrief, seedFrom: seedOffset };
       const judgeOptions = { ...baseOptions, ...(seed !== undefined && { seed }), ...(onProgress && { onProgress }) };
       try {
-        return outcomeOf(judgeStage(plan, systemsOf(answer, options), judgeOptions), stage);
+        return outcomeOf(judgeStage(plan, systemsOf(answer, options), judgeOptions, finished), stage);
       } catch (error) {
         const mistake = labMistakeOf(error);
         if (mistake === undefined || (seed !== undefined && trialOf(plan, seed) === undefined)) throw error;

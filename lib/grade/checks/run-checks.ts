@@ -22,7 +22,7 @@ import type { AnswerPlace } from "../feedback/replay-text";
 import type { CheckProgress, CheckResult, ShownRun } from "../result";
 
 /** How the checks are run. */
-export interface RunOptions extends Partial<Pick<Setting, "seedOffset">>, Omit<StageCheckOptions, "stage"> {
+export interface RunOptions extends Partial<Pick<Setting, "seedOffset" | "finished">>, Omit<StageCheckOptions, "stage"> {
   /** Called when a check begins and, in an exercise with stages, after each further per cent of progress. */
   readonly onProgress?: (progress: CheckProgress) => void;
   /** Which failing runs are drawn. Default: the smallest one. */
@@ -32,6 +32,8 @@ export interface RunOptions extends Partial<Pick<Setting, "seedOffset">>, Omit<S
    * is reported again when it is drawn.
    */
   readonly onResult?: (result: CheckResult) => void;
+  /** The number of the first stage to check. Default 1. */
+  readonly fromStage?: number | undefined;
   /** The name of the one check that is to be run. Default: all of them. */
   readonly only?: string;
   /**
@@ -71,7 +73,7 @@ function runInOrder(exercise: Exercise, answer: Answer, options: RunOptions): re
   const verdicts = selected.flatMap((check, index) => {
     if ((hasTargetFailed && hasPassed) || (!isBrief && (check.stage ?? 0) > failedStage)) return [];
     const onProgress = startProgress(check, index, selected.length, options);
-    const setting = { seedOffset, exports, isQuick, onProgress, ...(seed === undefined ? {} : { seed }) };
+    const setting = { seedOffset, exports, isQuick, onProgress, finished: options.finished, ...(seed === undefined ? {} : { seed }) };
     let isCalled = false;
     let failedLog: CallLog | undefined;
     const wrapped = withPurityChecks(answer, pureFunctionNames, {
@@ -122,8 +124,8 @@ function runInOrder(exercise: Exercise, answer: Answer, options: RunOptions): re
 }
 
 /** The checks to run, in order. Stages are slow, so the `verdictOf` check moves up to follow the first check. */
-function selectChecks({ checks, stages }: Exercise, { only, verdictOf }: RunOptions): readonly Check[] {
-  const selected = checks.filter(({ name }) => only === undefined || name === only);
+function selectChecks({ checks, stages }: Exercise, { only, verdictOf, fromStage = 1 }: RunOptions): readonly Check[] {
+  const selected = checks.filter(({ name, stage = 1 }) => (only ?? name) === name && stage >= fromStage);
   if (stages === undefined || verdictOf === undefined) return selected;
   return [...new Set([...selected.slice(0, 1), ...selected.filter(({ name }) => name === verdictOf), ...selected])];
 }
@@ -209,7 +211,7 @@ function runLargeCase({ name, points, largeCase }: Check, answer: Answer, settin
 }
 
 /** Runs one check with deterministic limits: the answer and any search are bounded by counted steps, not by time. */
-function withStepBudget<Result>(answer: Answer, run: () => Result): Result {
+export function withStepBudget<Result>(answer: Answer, run: () => Result): Result {
   return countedOnly(() => (answer.inOneCheck === undefined ? run() : answer.inOneCheck(run)));
 }
 

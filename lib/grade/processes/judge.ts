@@ -12,9 +12,10 @@ import { findHarm } from "../harm/find";
 import type { JudgedAnswer } from "../realm/guest-answer";
 import { withLimits } from "../realm/limited-checks";
 import { TakesTooLong, withTimeLimit, realmAnswer } from "../realm/realm";
-import { runChecks } from "../checks/run-checks";
+import { runChecks, withStepBudget } from "../checks/run-checks";
 import type { Failure } from "../checks/run-checks";
 import { upToStage } from "../score";
+import { coreOf } from "./messages";
 import type { JudgeScriptOptions, JudgeMessage } from "./messages";
 
 export type { JudgeScriptOptions, JudgeMessage } from "./messages";
@@ -38,6 +39,10 @@ export function judgeScript(
   report: (message: JudgeMessage) => void,
   confinement: Confinement = realmConfinement,
 ): void {
+  if (judgement.share) {
+    playShare(exercise, judgement, report, confinement);
+    return report({ kind: "done" });
+  }
   const { script, counted, seedOffset, drawings, only, verdictOf, checkMsMax, isQuick, stage, seed, kept } = judgement;
   const unfinished = new Set<string>();
   const timedExercise = withLimits(
@@ -60,6 +65,8 @@ export function judgeScript(
       isQuick,
       seed,
       kept,
+      fromStage: judgement.fromStage,
+      finished: judgement.finished,
       ...(exercise.stages && { onProgress: (progress) => report({ kind: "progress", progress }) }),
       ...(only === undefined ? {} : { only }),
       ...(verdictOf === undefined ? {} : { verdictOf }),
@@ -88,6 +95,34 @@ export function judgeScript(
     else throw error;
   }
   report({ kind: "done" });
+}
+
+/** Plays one core's parts of a lab, and ends at the first that fails. */
+function playShare(
+  { checks, exports }: Exercise,
+  { script, share, seedOffset, checkMsMax, isQuick = false }: JudgeScriptOptions,
+  report: (message: JudgeMessage) => void,
+  confinement: Confinement,
+): void {
+  const { stages, core, cores } = share!;
+  const passes = (answer: JudgedAnswer, stage: number): boolean => {
+    const check = checks.findLast((one) => one.stage === stage)!;
+    const play = check.parts!(answer, { seedOffset, exports, isQuick });
+    for (let index = 0; index < check.partCounts![isQuick ? 0 : 1]; index++) {
+      if (coreOf(stage, index, cores) !== core) continue;
+      const part = play(index);
+      if (part === undefined) return false;
+      report({ kind: "part", stage, index, part });
+    }
+    return true;
+  };
+  try {
+    const answer = confinement.withTimeLimit(checkMsMax, () => confinement.load(script, { millisecondsMax: checkMsMax }));
+    for (const stage of stages)
+      if (!confinement.withTimeLimit(checkMsMax, () => withStepBudget(answer, () => passes(answer, stage)))) return;
+  } catch {
+    // The judge that gives the verdict plays the missing part again, and reports the error.
+  }
 }
 
 /** Replays each failure in the instrumented copy of the answer, and reports which of its lines ran. */

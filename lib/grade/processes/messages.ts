@@ -2,6 +2,7 @@
  * The plain-data messages to and from the thread, process or worker that judges an answer, and the texts for exceeded
  * limits.
  */
+import type { StagePart } from "../../labs/judge/stage";
 import type { Data } from "../../model/data";
 import type { CheckProgress, CheckResult, Harm } from "../result";
 
@@ -31,6 +32,8 @@ export interface CheckProgressOptions {
   readonly onProgress?: ((progress: CheckProgress) => void) | undefined;
   /** Cancels the check. The results up to that point are still returned. */
   readonly signal?: AbortSignal | undefined;
+  /** Receives each part that the judge of a `share` has played. */
+  readonly onPart?: (stage: number, index: number, part: StagePart) => void;
 }
 
 /** A compiled answer and the options for judging it. */
@@ -53,12 +56,22 @@ export interface JudgeScriptOptions extends StageCheckOptions {
   readonly verdictOf?: string;
   /** The timeout of one check. A check that exceeds it counts as not judged, since the machine may just be busy. */
   readonly checkMsMax: number;
+  /** The number of the first stage to check. Default 1. */
+  readonly fromStage?: number;
+  /** If one stage is checked: its first parts, which other judges have played. */
+  readonly finished?: readonly StagePart[];
+  /** Asks for no verdict, but for one core's parts of these stages, up to the first that fails. */
+  readonly share?: { readonly stages: readonly number[]; readonly core: number; readonly cores: number };
 }
+
+/** The core that plays a part. Part 0, the long search, goes to another core in each stage. */
+export const coreOf = (stage: number, index: number, cores: number): number => (stage + index) % cores;
 
 /** A message from the judge. */
 export type JudgeMessage =
   | { readonly kind: "result"; readonly result: CheckResult }
   | { readonly kind: "progress"; readonly progress: CheckProgress }
+  | { readonly kind: "part"; readonly stage: number; readonly index: number; readonly part: StagePart }
   | { readonly kind: "problem"; readonly problem: string }
   /** A time or memory limit was exceeded. */
   | { readonly kind: "unfinished"; readonly what: string }
@@ -105,9 +118,10 @@ export const emptyJudgeReport = (): JudgeReport => ({ results: [], problems: [],
 export function recordJudgeMessage(
   report: JudgeReport,
   message: Exclude<JudgeMessage, { readonly kind: "done" }>,
-  { onProgress }: CheckProgressOptions = {},
+  { onProgress, onPart }: CheckProgressOptions = {},
 ): void {
   if (message.kind === "progress") onProgress?.(message.progress);
+  else if (message.kind === "part") onPart?.(message.stage, message.index, message.part);
   else if (message.kind === "result") report.results.push(message.result);
   else if (message.kind === "problem") report.problems.push(message.problem);
   else if (message.kind === "unfinished") report.unfinished.push(message.what);

@@ -2,8 +2,8 @@
  * Judges a program to repair. An exercise gives its services, its clients' requests, its rules and the incident of its
  * complaint; this file adds the clients, the faults and the two stages. Rules see only the services and the clients.
  */
-import { crash, createRandom, cutLinks, grading, linkFault, notYet, pause, sequential, service } from "distlab";
-import type { Data, LabDraw, LabProblem, LabScene, LabTrial, LiveRun, Random } from "distlab";
+import { crash, createRandom, cutLinks, grading, holdLinks, linkFault, pause, sequential, service } from "distlab";
+import type { Data, LabDraw, LabLongFaults, LabProblem, LabScene, LabTrial, LiveRun, Random } from "distlab";
 import type { SequentialNode, Steps, World } from "distlab";
 
 type Nodes = NonNullable<LabScene["services"]>;
@@ -15,6 +15,10 @@ type Visit<Asked = Request> = {
   readonly atMs: number;
   readonly to: string;
   readonly requests: readonly Asked[];
+  /** After this time without a reply, the client also asks the other server. It takes the first reply. Default 1,200. */
+  readonly patienceMs?: number;
+  /** Default: `client1` for the first, and so on. */
+  readonly name?: string;
 };
 
 /** A client's request. `result` and `returned` are missing until it is answered. */
@@ -34,8 +38,8 @@ export interface Seen<Asked> {
   readonly isQuiet: boolean;
 }
 
-/** Makes a service. Given a kind of request, it lets `passes` of them through, and holds the rest until `resume`. */
-type Store = (slowKind?: string, passes?: number) => Nodes[string];
+/** Makes a service. */
+type Store = () => Nodes[string];
 
 interface Repair<Asked extends Request> {
   /** The property, as the name of stage 2's check. */
@@ -55,8 +59,17 @@ interface Repair<Asked extends Request> {
   /** The requests of the run without faults. Default: those of three waves. */
   readonly quiet?: readonly Asked[];
   readonly incident: { readonly visits: readonly Visit<Asked>[] } & Outage;
-  /** Each entry names services, and a kind of request that they put off for hours, except the first `passes`. */
-  readonly slow: readonly (readonly [services: readonly string[], kind: string, passes?: number])[];
+  /** Not needed: the judge holds every kind of request that the answer makes. */
+  readonly slow?: unknown;
+  /** For a program whose requests can lose to each other. */
+  readonly contention?: {
+    /** The kinds of request to a service that a rival can get ahead of. */
+    readonly kinds: readonly string[];
+    /** The requests of a client that must still succeed after this many rivals, and that the next rival may outdo. */
+    readonly loser: (losses: number) => readonly Asked[];
+    /** The requests of a rival, numbered from 1. */
+    readonly rival: (number: number) => readonly Asked[];
+  };
   /** A lasting failure, which begins at `atMs`. */
   readonly outage?: (atMs: number, random: Random) => Outage;
   /** What a reply must be, if `result` is not that. */
@@ -81,20 +94,7 @@ export function store<State extends { [field: string]: Data }>(
   state: State,
   requests: { readonly [kind: string]: Handler<State> },
 ): Store {
-  return (slowKind, passes = 0) => {
-    const options = { once: true, durable: false };
-    if (slowKind === undefined) return service({ ...options, state, requests } as never);
-    // `passes` is null once the service has resumed.
-    type Slow = State & { passes: number | null };
-    const putOff: Handler<Slow> = (own, request, from) => {
-      if (own.passes === 0) return notYet;
-      if (own.passes !== null) own.passes -= 1;
-      return requests[slowKind]!(own, request, from);
-    };
-    const resume: Handler<Slow> = (own) => void (own.passes = null);
-    const slowRequests = { ...requests, [slowKind]: putOff, resume };
-    return service({ ...options, state: { ...state, passes }, requests: slowRequests } as never);
-  };
+  return () => service({ once: true, durable: false, state, requests } as never);
 }
 
 export type Table = { rows: { [key: string]: Data } };
@@ -132,11 +132,8 @@ export const precedes = ({ returned = Infinity }: Call<unknown>, { invoked }: Ca
 
 const serversOf = ({ servers = ["A", "B"] }: Pick<Repair<Request>, "servers">): readonly string[] => servers;
 
-/** After this time without a reply, a client also asks the other server. It takes the first reply. */
-const patienceMs = 1200;
-
 function client(
-  { atMs, to, requests }: Visit,
+  { atMs, to, requests, patienceMs = 1200 }: Visit,
   servers: readonly string[],
   expectedReply?: (request: never, result: Data) => string | undefined,
 ): Nodes[string] {
@@ -160,16 +157,17 @@ function client(
   });
 }
 
+const deadlineMs = 30_000;
+
 interface Plan<Asked> extends Outage {
   readonly visits: readonly Visit<Asked>[];
   readonly services: ReturnType<Repair<Request>["services"]>;
   readonly calmAtMs: number;
-  readonly slow?: Repair<Request>["slow"][number];
   readonly isQuiet?: boolean;
 }
 
 function sceneOf<Asked extends Request>(repair: Repair<Asked>, plan: Plan<Asked>): LabScene {
-  const { visits, operator = [], faults, calmAtMs, slow, isQuiet = false } = plan;
+  const { visits, operator = [], faults, calmAtMs, isQuiet = false } = plan;
   const servers = serversOf(repair);
   const requestCount = [...visits, ...operator].reduce((sum, { requests }) => sum + requests.length, 0);
   const seenIn = (world: World): Seen<Asked> => {
@@ -182,17 +180,17 @@ function sceneOf<Asked extends Request>(repair: Repair<Asked>, plan: Plan<Asked>
     services: Object.fromEntries(
       Object.entries(plan.services).map(([name, make]) => [
         name,
-        make(slow?.[0].includes(name) ? slow[1] : undefined, slow?.[2]),
+        make(),
       ]),
     ),
     clients: Object.fromEntries([
-      ...visits.map((visit, index) => [`client${index + 1}`, client(visit, servers, repair.expectedReply)]),
+      ...visits.map((visit, index) => [visit.name ?? `client${index + 1}`, client(visit, servers, repair.expectedReply)]),
       ...operator.map((visit, index) => [`operator${index + 1}`, client(visit, servers)]),
     ]),
     ...(faults && { faults }),
     calmAtMs,
     minMs: calmAtMs,
-    deadlineMs: 30_000,
+    deadlineMs,
     afterGoalMs: 2000,
     safety: (world) => repair.safety(seenIn(world)),
     liveness(world) {
@@ -244,43 +242,21 @@ function injectStorm(run: LiveRun, servers: readonly string[]): void {
       else run.inject(linkFault(effect.to, others, { atMs, untilMs: atMs + 16, latencyMs: [1, delayMs], ...trouble }));
     }
   });
+  injectCrashes(run, servers, random, crashRate / 3);
+}
+
+/** Crashes a server before any of its effects, with this probability. */
+function injectCrashes(run: LiveRun, servers: readonly string[], random: Random, rate: number): void {
   run.beforeEffect(({ node }) =>
-    servers.includes(node) && run.nowMs > 0 && run.nowMs < storm.untilMs && random.chance(crashRate / 3)
+    servers.includes(node) && run.nowMs > 0 && run.nowMs < storm.untilMs && random.chance(rate)
       ? { restartAfterMs: random.pick([5, 50, 400]) }
       : undefined,
   );
 }
 
-/** Eight hours for which all nodes pause, so that every timeout expires at little cost. */
-const nightAfter = (startMs: number) => ({ atMs: startMs + 900, untilMs: 28_800_000, calmAtMs: 28_801_700 });
-type Night = ReturnType<typeof nightAfter>;
-
-/** Between two pauses the nodes run for a moment, which uses up one try of a bounded retry loop. */
-function injectNight(run: LiveRun, night: Night, pauses: number): void {
-  const lengthMs = (night.untilMs - night.atMs) / pauses;
-  for (let index = 0; index < pauses; index++) {
-    const atMs = night.atMs + index * lengthMs;
-    const untilMs = index === pauses - 1 ? night.untilMs : atMs + lengthMs - 60;
-    for (const node of run.nodes) run.inject(pause(node, { atMs, untilMs }));
-  }
-}
-
-/** Crashes a server just after it has reacted to a message. What it has sent is lost, or arrives after the night. */
-function injectCrashes(run: LiveRun, night: Night, servers: readonly string[]): void {
-  const random = createRandom(run.seed, "crashes");
-  let nextAtMs = night.atMs - 900;
-  run.afterStep(({ effects }) => {
-    for (const effect of effects) {
-      if (effect.kind !== "send" || !servers.includes(effect.to) || run.nowMs < nextAtMs) continue;
-      if (run.nowMs > night.atMs - 50 || !random.chance(0.2)) continue;
-      const [atMs, others] = [run.soonMs, run.nodes.filter((node) => node !== effect.to)];
-      const late = { latencyMs: night.calmAtMs - 1 - atMs - 16 };
-      run.inject(linkFault(effect.to, others, { atMs, untilMs: atMs + 16, ...random.pick([late, late, { loss: 1 }]) }));
-      run.inject(crash(effect.to, { atMs: atMs + 16, restartAtMs: atMs + 20 }));
-      nextAtMs = atMs + 21;
-    }
-  });
-}
+/** A link's latencies follow from the names of its ends, so a client must keep its name when others are left out. */
+const named = <Asked>(visits: readonly Visit<Asked>[]): readonly Visit<Asked>[] =>
+  visits.map((visit, index) => ({ ...visit, name: `client${index + 1}` }));
 
 function quiet<Asked extends Request>(repair: Repair<Asked>, { random, shrinkable }: LabDraw): LabScene {
   const services = repair.services(random);
@@ -289,7 +265,7 @@ function quiet<Asked extends Request>(repair: Repair<Asked>, { random, shrinkabl
   // Without faults, a slow answer is no wrong one: each request may take its time.
   return {
     ...sceneOf(repair, { services, visits, calmAtMs: 0, isQuiet: true }),
-    deadlineMs: 30_000 * requests.length + 1,
+    deadlineMs: deadlineMs * requests.length + 1,
   };
 }
 
@@ -310,61 +286,129 @@ function shortFaults<Asked extends Request>(repair: Repair<Asked>, { random, shr
   return sceneOf(repair, { ...outage, services, visits, faults, calmAtMs: storm.calmAtMs });
 }
 
-/** A run in which hours pass. Without `slow`, the servers crash before them. All nodes rest until `startMs`. */
-function hours<Asked extends Request>(
-  repair: Repair<Asked>,
-  { random, shrinkable }: LabDraw,
-  slow?: Plan<Asked>["slow"],
-  startMs = 0,
-): LabScene {
-  const night = nightAfter(startMs);
+/** Few requests, which run on both servers at once, in many orders. */
+function races<Asked extends Request>(repair: Repair<Asked>, { random, shrinkable }: LabDraw): LabScene {
   const services = repair.services(random);
-  const waves = wavesAt(repair, random, [startMs + 1, startMs + 300, night.untilMs + 100]);
-  const audits = [...auditAt(repair, night.calmAtMs - 400, 2), ...auditAt(repair, night.calmAtMs + 1500, 3)];
-  const visits = shrinkable([...waves, ...audits]);
-  const outage = repair.outage?.(night.untilMs + 300, random);
+  const [reordering, reorderingMs] = [random.pick([0.15, 0.3]), random.pick([100, 250, 700])];
+  const crashRate = random.pick([0, 0, 0.02, 0.05]);
+  const timesMs = random.chance(0.7) ? [1] : [1, 1 + random.index(reorderingMs)];
+  const calmAtMs = storm.untilMs + 700;
+  const visits = shrinkable(named([
+    ...wavesAt(repair, random, timesMs).map((visit) => ({ ...visit, patienceMs: random.pick([1, 30, 100, 1200]) })),
+    ...auditAt(repair, 0, 1).map((visit) => ({ ...visit, atMs: 1 + random.index(2 * reorderingMs) })),
+    ...auditAt(repair, calmAtMs, timesMs.length),
+  ]));
+  const outage = repair.outage?.(1 + random.index(reorderingMs), random);
+  const faults = (run: LiveRun): void => {
+    const [servers, disorder] = [serversOf(repair), { atMs: 0, untilMs: storm.untilMs, reordering, reorderingMs }];
+    outage?.faults?.(run);
+    run.inject(linkFault(servers, Object.keys(services), disorder));
+    run.inject(linkFault(Object.keys(services), servers, { ...disorder, reordering: reordering / 2 }));
+    injectCrashes(run, servers, createRandom(run.seed, "crashes"), crashRate);
+  };
+  return sceneOf(repair, { ...outage, services, visits, faults, calmAtMs });
+}
+
+/**
+ * The scene around one of the judge's long faults. In its last seconds, when timeouts have expired and tries are used
+ * up, more clients come, and servers may restart, which ends the work that they had left for later.
+ */
+function aroundLongFault<Asked extends Request>(repair: Repair<Asked>, { random, shrinkable, longFault }: LabDraw, restartChance: number): LabScene {
+  const services = repair.services(random);
+  const timesMs = random.chance(0.75) ? [1] : [1, 300];
+  const early = [...wavesAt(repair, random, timesMs), ...auditAt(repair, 200, 1)];
+  const earlyOutage = random.chance(0.2) ? repair.outage?.(1 + random.index(300), random) : undefined;
+  if (longFault === undefined) return sceneOf(repair, { ...earlyOutage, services, visits: early, calmAtMs: 1000 });
+  const late = createRandom(longFault.seed!, "last seconds");
+  const [secondLastMs = 0, lastMs = 0, calmAtMs = 0] = longFault.secondsAtMs.slice(-3);
+  const lateTimesMs = late.chance(0.4) ? [secondLastMs + 100] : [];
+  const visits = shrinkable(named([
+    ...early,
+    ...wavesAt(repair, late, lateTimesMs, timesMs.length + 1),
+    ...auditAt(repair, lastMs + 300, 1),
+...auditAt(repair, lastMs + 600, 1),
+    ...auditAt(repair, calmAtMs + 300, timesMs.length + lateTimesMs.length),
+  ]));
+  const outage = earlyOutage ?? repair.outage?.(secondLastMs + 300, late);
+  const restarting = late.chance(restartChance) ? serversOf(repair) : [];
   const faults = (run: LiveRun): void => {
     outage?.faults?.(run);
-    if (startMs > 0) for (const node of run.nodes) run.inject(pause(node, { atMs: 1, untilMs: startMs }));
-    injectNight(run, night, slow === undefined ? 1 : 4);
-    if (slow === undefined) injectCrashes(run, night, serversOf(repair));
+    for (const server of restarting) run.inject(crash(server, { atMs: lastMs + 100, restartAtMs: lastMs + 105 }));
   };
-  const plan = { ...outage, services, visits, faults, calmAtMs: night.calmAtMs, ...(slow && { slow }) };
-  const scene = sceneOf(repair, plan);
-  const clock = sequential({
-    *main(node) {
-      yield* node.sleep(night.calmAtMs - 20);
-      for (const name of slow?.[0] ?? []) yield* node.send(name, { kind: "resume" });
-    },
+  // The run is shown with its real times, since they are what used up the answer's patience.
+  return { ...sceneOf(repair, { ...outage, services, visits, faults, calmAtMs }), needsAllFaults: true };
+}
+
+/** How often one client loses, in each run. An answer may also change its method after some losses. */
+const lossCounts = [5, 38, 1, 2, 3, 4, 6, 7, 8, 10, 12, 16, 20];
+/** A rival gets `turnMs` to get ahead, which outlasts a lock that the loser holds. */
+const contest = { turnMs: 12_000, calmAtMs: 200_000 };
+
+/** Whenever A sends a contested request, that request waits until B has served the next rival. */
+function letRivalsWin(run: LiveRun, kinds: readonly string[], turns: readonly number[], loserRequests: number): void {
+  const hold = (from: string, to: string) => run.inject(holdLinks([from], [to], { atMs: run.soonMs }));
+  let held: ReturnType<typeof hold> | undefined = hold("rival", "B");
+  let [turn, rivalRequests, loserLeft] = [0, 0, loserRequests];
+  const holdInstead = (link?: readonly [string, string]): void => {
+    if (held === undefined) return;
+    run.end(held);
+    held = link && hold(...link);
+  };
+  const endTurn = (): void => {
+    rivalRequests = 0;
+    holdInstead(++turn < turns.length ? ["rival", "B"] : undefined);
+  };
+  run.at(contest.calmAtMs - 1, () => holdInstead());
+  run.afterStep(({ node, effects }) => {
+    for (const effect of effects) {
+      if (effect.kind === "complete" && node === "client" && --loserLeft === 0) holdInstead();
+      if (effect.kind === "complete" && node === "rival" && rivalRequests > 0 && --rivalRequests === 0) endTurn();
+      if (effect.kind !== "send" || node !== "A" || effect.to === "A" || held === undefined || rivalRequests > 0) continue;
+      if (!kinds.includes((effect.message as Request | null)?.kind ?? "")) continue;
+      const ownTurn = turn;
+      rivalRequests = turns[turn]!;
+      holdInstead(["A", effect.to]);
+      run.at(run.nowMs + contest.turnMs, () => turn === ownTurn && endTurn());
+    }
   });
-  // Shrinking must keep the pauses, or the hours would have to be simulated.
-  return { ...scene, clients: { ...scene.clients, ...(slow && { clock }) }, needsAllFaults: true };
+}
+
+function contention<Asked extends Request>(repair: Repair<Asked>, { seed, random }: LabDraw): LabScene {
+  const { kinds, loser, rival } = repair.contention!;
+  const { calmAtMs } = contest;
+  // A trial's seeds are 1,000 apart.
+  const losses = lossCounts.at((Math.floor(seed / 1000) - 1) % lossCounts.length)!;
+  const turns = Array.from({ length: losses + 2 }, (_, index) => rival(index + 1));
+  const visits = [
+    { name: "client", atMs: 1, to: "A", requests: loser(losses), patienceMs: calmAtMs },
+    { name: "rival", atMs: 1, to: "B", requests: turns.flat(), patienceMs: calmAtMs },
+  ];
+  const faults = (run: LiveRun): void => letRivalsWin(run, kinds, turns.map(({ length }) => length), loser(losses).length);
+  const scene = sceneOf(repair, { services: repair.services(random), visits, faults, calmAtMs });
+  return { ...scene, minMs: 0, deadlineMs: deadlineMs + 5000 * losses, limits: { events: 200_000 }, needsAllFaults: true };
 }
 
 function trialsOf<Asked extends Request>(repair: Repair<Asked>) {
-  /** A trial's seeds are 1,000 apart, so its runs take the entries in turn. */
-  const slowService = (draw: LabDraw): LabScene =>
-    hours(repair, draw, repair.slow[Math.floor(draw.seed / 1000) % repair.slow.length]);
-
+  const long = (title: string, runs: LabTrial["runs"], kinds: LabLongFaults["kinds"], secondsMax: number): LabTrial => ({
+    title,
+    runs,
+    scene: (draw) => aroundLongFault(repair, draw, kinds.includes("crash") ? 0 : 0.3),
+    longFaults: { kinds, secondsMax },
+  });
   const known: readonly LabTrial[] = [
     { title: "one client, and no faults", runs: [2, 2], scene: (draw) => quiet(repair, draw) },
     { title: "the incident", runs: [1, 1], scene: () => incident(repair) },
   ];
-  const unknown: readonly LabTrial[] = [
+  const unknown: LabTrial[] = [
     { title: "many short faults", runs: [6, 30], scene: (draw) => shortFaults(repair, draw) },
-    { title: "a service puts off one kind of request for hours", runs: [4, 12], scene: slowService },
-    {
-      title: "servers crash, and their last messages are late or lost",
-      runs: [6, 20],
-      scene: (draw) => hours(repair, draw),
-    },
-    // An answer that sleeps when it starts would miss the faults of the other trials.
-    {
-      title: "the same, when the servers have been up for an hour",
-      runs: [0, 16],
-      scene: (draw) => hours(repair, draw, undefined, 3_600_000),
-    },
+    long("a long silence", [8, 40], ["busy"], 12),
+    long("an old request", [8, 100], ["restart", "overtaken", "restart"], 2),
+    long("a long outage", [0, 60], ["crash", "cut", "hold"], 3),
+    { title: "messages overtake each other", runs: [10, 120], scene: (draw) => races(repair, draw) },
+    long("a very long silence", [0, 26], ["busy"], 110),
   ];
+  if (repair.contention)
+    unknown.splice(1, 0, { title: "a rival gets ahead again and again", runs: [1, lossCounts.length], scene: (draw) => contention(repair, draw) });
   return { known, unknown };
 }
 

@@ -134,6 +134,10 @@ function mutantProblem(
   if (result.passed) return `is caught by no check: ${mistake}`;
   if (result.problems.length > 0) return `could not be judged: ${result.problems[0]}`;
   if (!isCaughtBy(caughtBy, failed)) return `is not caught by "${caughtBy}" but by: ${failed.join(" · ")}`;
+  const namedRule = /breaks the rule "([^"]+)"/.exec(mistake)?.[1];
+  const rule = result.checks.find(({ name }) => name === caughtBy)?.evidence?.rule;
+  if (namedRule !== undefined && rule !== undefined && !mistake.includes(`"${rule}"`))
+    return `breaks the rule "${rule}", not "${namedRule}"`;
   // A plausible mutant passes some check. `mayFailAll` exempts exercises where one mistake fails every check: an
   // impossible move in a schedule, or an error in a lab's first stage.
   if (failed.length < result.checks.length || mayFailAll) return undefined;

@@ -38,15 +38,19 @@ export default repairExercise<Asked>({
     "The solution derives the key from the sale, so it needs no database. The servers could also agree on a new key with `putIfAbsent`.",
   services: () => ({ carrier, db: table }),
   quiet: [sale("kiosk", 1, "555-01"), sale("garage", 2, "555-02")],
-  wave: (number, random) => ["kiosk", "garage"].map((shop) => [sale(shop, number, random.pick(["555-01", "555-02"]))]),
+  wave(number, random) {
+    const phone = (): string => random.pick(["555-01", "555-02"]);
+    // Two sales can share their receipt's number, their shop, or the text of both in a row.
+    return random.pick([
+      [[sale("kiosk", number, phone())], [sale("garage", number, phone())]],
+      [[sale("market", 2 * number, phone())], [sale("market", 2 * number + 1, phone())]],
+      [[sale("stall", 10 + number, phone())], [sale("stall1", number, phone())]],
+    ]);
+  },
   incident: {
     visits: [{ atMs: 1, to: "A", requests: [sale("kiosk", 1, "555-01")] }],
     faults: (run) => void run.inject(linkFault("carrier", "A", { atMs: 0, untilMs: 100, latencyMs: 500 })),
   },
-  slow: [
-    [["carrier"], "credit"],
-    [["db"], "set"],
-  ],
   expectedReply: (_request, result) => (Number.isInteger(result) ? undefined : "the number of a credit"),
   safety({ calls, answered, stateOf }) {
     const { credits } = stateOf<Carrier>("carrier");

@@ -52,10 +52,6 @@ export default repairExercise<Asked>({
     },
     operator: retire("east", 1500),
   },
-  slow: [
-    [["west"], "add"],
-    [["east"], "add"],
-  ],
   outage(atMs, random) {
     const [name, hasFailed] = [random.pick(["east", "east", "west"]), random.chance(0.7)];
     const operator = retire(name, atMs + random.index(400));

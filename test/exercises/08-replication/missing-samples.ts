@@ -25,8 +25,9 @@
  * the other one then does not fail. A store never returns to service.
  *
  * A service never loses its state. It carries out each request in one atomic step, but may put that off for any time.
- * `node.call` repeats its message every second until the reply arrives, and takes effect at most once. It can still
- * take effect after you have given up on it, or after a crash.
+ * `node.call` repeats its message every second until the reply arrives. These services recognise such repeats, so one
+ * call takes effect at most once; a second call is a new request. A call can still take effect after you have given up
+ * on it, or after a crash.
  *
  * Every request must be answered within 30 seconds after the faults end. You may change anything in this file, and
  * import `sequential` (see docs/sequential-code.md). Stage 1 tries a run without faults and the incident; stage 2

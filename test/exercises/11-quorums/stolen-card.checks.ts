@@ -47,12 +47,6 @@ export default repairExercise<Asked>({
       run.inject(linkFault("north", "B", { atMs: 600, untilMs: 700, latencyMs: 100 }));
     },
   },
-  slow: [
-    [["south", "west"], "add"],
-    [["north", "west"], "add"],
-    [["north", "south"], "add"],
-    [["south"], "add"],
-  ],
   outage(atMs, random) {
     const name = random.pick(["north", "south", "west"]);
     return random.chance(0.5) ? { faults: (run) => failForGood(run, name, atMs) } : {};

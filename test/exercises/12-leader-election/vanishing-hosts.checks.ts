@@ -71,10 +71,7 @@ export default repairExercise<Asked>({
     ],
     faults: (run) => void run.inject(pause("A", { atMs: 45, untilMs: 2000 })),
   },
-  slow: [
-    [["zone"], "write"],
-    [["zone"], "read"],
-  ],
+  contention: { kinds: ["write"], loser: () => add("web1"), rival: (number) => add(`web1${number}`) },
   safety({ calls, answered, stateOf }) {
     const { hosts, removed } = stateOf<Zone>("zone");
     if (removed !== null)

@@ -61,11 +61,6 @@ export default repairExercise<Asked>({
     visits: [{ atMs: 1, to: "A", requests: [{ kind: "book", job: "move-1" }] }],
     faults: (run) => void run.inject(linkFault("crews", "A", { atMs: 0, untilMs: 100, latencyMs: 500 })),
   },
-  slow: [
-    [["crews"], "reserve"],
-    [["vans"], "reserve"],
-    [["vans", "crews"], "close"],
-  ],
   expectedReply: (_request, result) =>
     result === "booked" || result === "failed" ? undefined : '"booked" or "failed"',
   safety(seen) {

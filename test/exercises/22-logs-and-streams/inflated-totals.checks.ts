@@ -90,10 +90,6 @@ export default repairExercise<Asked>({
       });
     },
   },
-  slow: [
-    [["db"], "write"],
-    [["broker"], "commit"],
-  ],
   safety(seen) {
     const { fall } = seen.stateOf<Database>("db");
     if (fall === null) return findTotal(seen, "no total is too high", (total, sum) => total > sum);

@@ -1,5 +1,5 @@
 /** Judges `26-a-checkout/checkout`: its stages, and the orders and faults of their runs. */
-import { crash, cutLinks, grading, pause } from "distlab";
+import { crash, cutLinks, grading, linkFault, pause } from "distlab";
 import type { LabDraw, LabLongFaults, LabScene, LabTrial } from "distlab";
 import { forEveryOrder, orderStory, rules, slowAnswer, unanswered, unfinished, violation } from "../checkout-rules";
 import { browserOf, customerFor, servicesFor } from "../checkout-services";
@@ -162,6 +162,16 @@ const manyTries = (stage: number, runs: Runs, fixed: Partial<OrderPlan>): LabTri
   longFaults: { kinds: ["cut"], recordedMs: 2000, secondsMax: 100 },
 });
 
+/** If the orders share a row, the slow worker's commits keep losing to those of the other. */
+const contended: LabTrial = {
+  title: "three orders arrive at once, and one worker's link to db is slow",
+  runs: [0, 30],
+  scene(draw) {
+    const slow = linkFault(draw.random.pick(workers), "db", { atMs: 0, untilMs: calmAtMs, latencyMs: [10, 60] });
+    return { ...shop(draw, 5, 3, unfinished, { placeAtMs: 1 }), calmAtMs, faults: (run) => void run.inject(slow) };
+  },
+};
+
 const ruleHints = {
   [rules.charge]: "Compare the entries at pay with the order. How would pay recognise a repeat?",
   [rules.parcel]: "Compare the keys of the two parcels. How would the carrier recognise a repeat?",
@@ -226,6 +236,7 @@ export default grading.lab({
         stormy(4, [15, 150]),
         longFault(4, [0, 60], ["cut"], true),
         manyTries(4, [0, 26], { refusedBy: "carrier" }),
+longFault(4, [0, 30], ["restart"]),
       ],
     },
     {
@@ -244,6 +255,8 @@ export default grading.lab({
         stormy(5, [15, 150]),
         outage(5, [0, 15]),
         longFault(5, [0, 100], ["hold", "crash"]),
+longFault(5, [0, 50], ["restart", "overtaken"]),
+manyTries(5, [0, 26], { refusedBy: null, cancelAfterMs: 100 }), contended,
       ],
     },
     {
@@ -262,6 +275,8 @@ export default grading.lab({
         longFault(6, [10, 120], ["cut", "late", "cut"], true),
         longFault(6, [0, 80], ["hold", "late"]),
         manyTries(6, [0, 30], { refusedBy: null, pendingMs: 3000 }),
+manyTries(6, [0, 30], { refusedBy: null, pendingMs: 3000, cancelAfterMs: 100 }),
+longFault(6, [0, 50], ["busy", "restart"]),
       ],
     },
   ],

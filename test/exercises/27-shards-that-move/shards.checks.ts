@@ -363,6 +363,7 @@ export default grading.lab({
         under("groups crash on a bad network", [10, 120], storm),
         longFault([6, 130], ["cut", "late", "hold", "late", "crash"]),
         manyTries,
+        longFault([0, 30], ["restart"]),
       ],
     },
     {

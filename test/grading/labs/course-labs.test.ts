@@ -1,12 +1,11 @@
-/** The labs of chapters 26 and 27: each wrong answer fails by the rule that it names, and nonsense gets a verdict. */
+/** The labs of chapters 26 and 27: nonsense gets a verdict. `npm run mutants` judges their wrong answers. */
 import { readFileSync } from "node:fs";
-import { describe, expect, test } from "vitest";
-import { readMutants } from "../../../app/grade/mutants/read";
+import { expect, test } from "vitest";
 import { grading, root } from "../answers/both-ways";
 
 const [checkout, shards] = ["26-a-checkout/checkout", "27-shards-that-move/shards"];
 
-async function failureOf(id: string, source: string, how: { verdictOf?: string } = {}) {
+async function failureOf(id: string, source: string) {
   const { checks } = await grading.checkFile({
     root,
     id,
@@ -14,17 +13,9 @@ async function failureOf(id: string, source: string, how: { verdictOf?: string }
     isQuick: true,
     types: false,
     drawings: "none",
-    ...how,
   });
   return checks.find(({ evidence }) => evidence !== undefined);
 }
-
-describe.each([checkout, shards])("%s", (id) => {
-  test.each(readMutants(root, id).mutants)("$name", { tags: "long" }, async ({ source, mistake, caughtBy }) => {
-    const failure = await failureOf(id, source, { verdictOf: caughtBy });
-    expect(mistake).toContain(`breaks the rule "${failure?.evidence?.rule}"`);
-  });
-});
 
 const accept = 'return "accepted";';
 

@@ -31,12 +31,20 @@ describe("after its goal, a run", () => {
   });
 });
 
+const slip = (): undefined => [][0]![0];
+
 test.each([
   [{ liveness: (world: World) => payments(world) > 0 }, /scene.liveness returned false; a rule must return/],
   [{ faults: [crash("A", { atMs: 1 })] }, /scene.faults is .*a function/],
   [{ clients: { A: serving(pay)() } }, /scene.clients is "A"/],
   [{ safety: (world: World) => (world.state("bank") as { paid: [] }).paid.length }, /scene.safety threw TypeError/],
   [{ scores: () => [][0]![0] }, /scene.scores threw TypeError/],
+  [{ faults: (run: LiveRun) => run.afterStep(slip) }, /a function of the lab threw TypeError/],
+  [{ faults: (run: LiveRun) => run.beforeEffect(slip) }, /a function of the lab threw TypeError/],
+  [{ faults: (run: LiveRun) => run.at(1, slip) }, /a function of the lab threw TypeError/],
+  [{ script: (run: LiveRun) => ({ advance: () => run.nowMs > 0 && slip() }) }, /scene.script threw TypeError/],
+  [{ safety: () => ({ rule: "no", sentence: "no" }), story: () => ({ subject: "", notes: slip }) }, /a function of the lab threw/],
+  [{ services: { bank: service({ state: { keys: [] }, requests: { pay: slip } }) } }, /own node bank failed on pay/],
   [{ calmAtMs: "soon" }, /scene.calmAtMs is "soon"/],
   [{ clients: { ann: { name: "ann", start: () => [][0]![0], onMessage() {} } } }, /the lab's own node ann failed/],
 ])("a mistake in the lab is reported as the lab's (%#)", (fields, sentence) => {
@@ -155,7 +163,7 @@ describe("long faults", () => {
 
   test("that are misspelt, or mostly untried, get a remark", () => {
     expect(judged({}, serving(pay), { longFault: longFaults } as never).note).toContain("did you mean longFaults?");
-    expect(judged({}, serving(pay), { runs: [2, 2], longFaults }).note).toMatch(/only 2 of the \d+ long faults/);
+    expect(judged({}, serving(pay), { runs: [2, 2], longFaults }).note).toMatch(/^For the lab's author .*only 2 of the \d+ long faults/);
     expect(underLongFaults(pay).note ?? "").not.toContain("long faults");
   });
 

@@ -1,0 +1,43 @@
+/** The repairs' faults and reports, and that neither the order of stages nor the number of cores changes a result. */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { readMutant } from "../../../app/grade/mutants/read";
+import { grading, root } from "../answers/both-ways";
+
+const [topUp, samples] = ["05-two-generals/double-top-up", "08-replication/missing-samples"];
+const [ferry, totals] = ["21-isolation/overloaded-ferry", "22-logs-and-streams/inflated-totals"];
+const sourceOf = (id: string, name: string): string =>
+  name === "stub" || name === "solution" ? readFileSync(grading.exerciseFiles(root, id)[name], "utf8") : readMutant(root, id, name).source;
+const checked = (id: string, name: string, options: Partial<Parameters<typeof grading.checkFile>[0]> = {}) =>
+  grading.checkFile({ root, id, source: sourceOf(id, name), types: false, drawings: "none", ...options });
+
+test.each([
+  [topUp, "stub", /… the reply from carrier to A \(step \d+\) is delayed/],
+  [samples, "ten-tries", /… all nodes are paused/],
+  [ferry, "three-conflicts", /Found by: a rival gets ahead/],
+  [totals, "expects-only-the-total", /… db holds write from A.*db carries out write from A, held since/s],
+])("%s: the report on %s shows the fault, on one screen", { tags: "long" }, async (id, name, fault) => {
+  const report = grading.explainResult(await checked(id, name));
+  expect(report).toMatch(fault);
+  // The command line adds five lines.
+  expect(report.split("\n").length).toBeLessThanOrEqual(35);
+});
+
+test.each([
+  [totals, "solution", 10],
+  [topUp, "stub", 0],
+  [totals, "expects-only-the-total", 2],
+])("%s: %s gets the same result with the last stage first, on two cores", { tags: "long" }, async (id, name, score) => {
+  const seen: { stage?: number; share: number; early?: object }[] = [];
+  const shared = await checked(id, name, { cores: 2, firstStage: 2, onProgress: (progress) => seen.push(progress) });
+  expect(shared).toEqual({ ...(await checked(id, name)), score, milliseconds: shared.milliseconds });
+  expect(seen.find(({ stage }) => stage === 1)!.early).toMatchObject({ stage: 2, passed: score === 10 });
+  expect(seen).toEqual(seen.toSorted((one, other) => one.share - other.share));
+});
+
+test("a check that is stopped awards nothing for a stage that went ahead", { tags: "long" }, async () => {
+  const stopper = new AbortController();
+  const options = { isQuick: true, firstStage: 2, signal: stopper.signal };
+  const result = await checked(topUp, "solution", { ...options, onProgress: ({ early }) => early && stopper.abort() });
+  expect(result).toMatchObject({ score: 0, problems: ["the check was stopped before its end"] });
+});

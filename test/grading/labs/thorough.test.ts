@@ -1,0 +1,14 @@
+/** Only the thorough check awards points, so a false alarm in it would reach a graded class. */
+import { expect, test } from "vitest";
+import { grading, root } from "../answers/both-ways";
+
+test.each(["24-build-a-store/store", "26-a-checkout/checkout", "27-shards-that-move/shards"])(
+  "the solution of %s earns full points",
+  { tags: "long", timeout: 1_800_000 },
+  async (id) => {
+    const path = grading.exerciseFiles(root, id).solution;
+    const result = await grading.checkFile({ root, id, path, types: false, drawings: "none", cores: 2 });
+    expect(result.score, grading.explainResult(result)).toBe(100);
+    expect(result.checks.flatMap(({ note }) => note ?? [])).toEqual([]);
+  },
+);

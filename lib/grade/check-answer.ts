@@ -86,7 +86,8 @@ export interface AnswerToCheck {
 }
 
 /** Options of `checkAnswer`. */
-export interface CheckAnswerOptions extends StageCheckOptions, Omit<CheckProgressOptions, "onPart">, LabScheduleOptions {
+export interface CheckAnswerOptions
+  extends StageCheckOptions, Omit<CheckProgressOptions, "onPart">, LabScheduleOptions {
   /** Added to all seeds. Default 0. */
   readonly seedOffset?: number;
   /** Which failing runs are drawn. With "none", no story is played either. Default: the smallest. */
@@ -169,7 +170,8 @@ export async function checkAnswer(
     const leftMs = Math.max(1, Math.ceil(endMs - performance.now()));
     const task = { checks, judgement: { script: compiled.script, ...judgement, ...further } };
     const own = await parts.judge(task, { timeMsMax: leftMs, memoryMbMax }, root, watch);
-    const withWholeLimit = (text: string): string => text.replace(`the answer ${tookLonger(leftMs)}`, `the answer ${tookLonger(timeMsMax)}`);
+    const withWholeLimit = (text: string): string =>
+      text.replace(`the answer ${tookLonger(leftMs)}`, `the answer ${tookLonger(timeMsMax)}`);
     return { ...own, unfinished: own.unfinished.map(withWholeLimit) };
   };
   const resultsOf = (own: JudgeReport): readonly CheckResult[] =>
@@ -180,7 +182,12 @@ export async function checkAnswer(
     if (own.problems.length + own.unfinished.length > 0) return undefined;
     const all = resultsOf(own);
     // The whole run is too large to go with every report of progress.
-    const { run: _run, keep: _keep, replay: _replay, ...verdict } = all.findLast(({ passed }) => !passed) ?? all.at(-1)!;
+    const {
+      run: _run,
+      keep: _keep,
+      replay: _replay,
+      ...verdict
+    } = all.findLast(({ passed }) => !passed) ?? all.at(-1)!;
     return verdict;
   };
   const report =

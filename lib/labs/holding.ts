@@ -25,7 +25,10 @@ export const holdingKey = "held requests";
 const maxHeld = 30;
 const atOnce = [0.01, 0.01] as const;
 
-export function holding(service: AnyProtocol, { kind, senders, fromMs, untilMs, overtakenBy, loses }: Hold): AnyProtocol {
+export function holding(
+  service: AnyProtocol,
+  { kind, senders, fromMs, untilMs, overtakenBy, loses }: Hold,
+): AnyProtocol {
   return {
     ...service,
     onMessage(state, message, from, out) {
@@ -34,7 +37,8 @@ export function holding(service: AnyProtocol, { kind, senders, fromMs, untilMs, 
       const fields = state as { [holdingKey]?: Holding };
       let held = fields[holdingKey];
       const isOfKind = senders.includes(from) && kindOf(message) === kind;
-      const isCopy = isOfKind && held?.requests.some((other) => other.from === from && sameData(other.message, message));
+      const isCopy =
+        isOfKind && held?.requests.some((other) => other.from === from && sameData(other.message, message));
       const takesMore = held === undefined || overtakenBy === undefined;
       if (!isCopy && !(isOfKind && takesMore && out.localTime >= fromMs && out.localTime < untilMs)) {
         if (held?.requests.length && ++held.others === overtakenBy) out.setTimer(holdingKey, atOnce);

@@ -143,9 +143,15 @@ export interface LabDraw {
   /**
    * Set in a run with a long fault. Clients should work in each of the seconds that begin at `secondsAtMs`; the last
    * of them follows the fault. Make the random choices for that work last, so that the run begins as it was recorded.
-   * Many runs repeat one recorded run, and so share the `seed` above; the one here is this run's own.
    */
-  readonly longFault?: { readonly secondsAtMs: readonly Millis[]; readonly endsAtMs: Millis; readonly seed?: number };
+  readonly longFault?: {
+    readonly secondsAtMs: readonly Millis[];
+    readonly endsAtMs: Millis;
+    /** This run's own seed. All runs that repeat one recorded run share the seed above. */
+    readonly seed?: number;
+    /** The services that hold or lose requests. */
+    readonly holders?: readonly NodeId[] | undefined;
+  };
 }
 
 /** The long faults that a stage's specification allows. It must also allow that any node pauses. */

@@ -70,8 +70,8 @@ interface Repair<Asked extends Request> {
     /** The requests of a rival, numbered from 1. */
     readonly rival: (number: number) => readonly Asked[];
   };
-  /** A lasting failure, which begins at `atMs`. */
-  readonly outage?: (atMs: number, random: Random) => Outage;
+  /** A lasting failure, which begins at `atMs`. The services in `behind` have missed requests by then. */
+  readonly outage?: (atMs: number, random: Random, behind?: readonly string[]) => Outage;
   /** What a reply must be, if `result` is not that. */
   readonly expectedReply?: (request: Asked, result: Data) => string | undefined;
   readonly safety: (seen: Seen<Asked>) => LabProblem | undefined;
@@ -177,14 +177,12 @@ function sceneOf<Asked extends Request>(repair: Repair<Asked>, plan: Plan<Asked>
   };
   return {
     config: { servers },
-    services: Object.fromEntries(
-      Object.entries(plan.services).map(([name, make]) => [
-        name,
-        make(),
-      ]),
-    ),
+    services: Object.fromEntries(Object.entries(plan.services).map(([name, make]) => [name, make()])),
     clients: Object.fromEntries([
-      ...visits.map((visit, index) => [visit.name ?? `client${index + 1}`, client(visit, servers, repair.expectedReply)]),
+      ...visits.map((visit, index) => [
+        visit.name ?? `client${index + 1}`,
+        client(visit, servers, repair.expectedReply),
+      ]),
       ...operator.map((visit, index) => [`operator${index + 1}`, client(visit, servers)]),
     ]),
     ...(faults && { faults }),
@@ -293,11 +291,13 @@ function races<Asked extends Request>(repair: Repair<Asked>, { random, shrinkabl
   const crashRate = random.pick([0, 0, 0.02, 0.05]);
   const timesMs = random.chance(0.7) ? [1] : [1, 1 + random.index(reorderingMs)];
   const calmAtMs = storm.untilMs + 700;
-  const visits = shrinkable(named([
-    ...wavesAt(repair, random, timesMs).map((visit) => ({ ...visit, patienceMs: random.pick([1, 30, 100, 1200]) })),
-    ...auditAt(repair, 0, 1).map((visit) => ({ ...visit, atMs: 1 + random.index(2 * reorderingMs) })),
-    ...auditAt(repair, calmAtMs, timesMs.length),
-  ]));
+  const visits = shrinkable(
+    named([
+      ...wavesAt(repair, random, timesMs).map((visit) => ({ ...visit, patienceMs: random.pick([1, 30, 100, 1200]) })),
+      ...auditAt(repair, 0, 1).map((visit) => ({ ...visit, atMs: 1 + random.index(2 * reorderingMs) })),
+      ...auditAt(repair, calmAtMs, timesMs.length),
+    ]),
+  );
   const outage = repair.outage?.(1 + random.index(reorderingMs), random);
   const faults = (run: LiveRun): void => {
     const [servers, disorder] = [serversOf(repair), { atMs: 0, untilMs: storm.untilMs, reordering, reorderingMs }];
@@ -313,7 +313,11 @@ function races<Asked extends Request>(repair: Repair<Asked>, { random, shrinkabl
  * The scene around one of the judge's long faults. In its last seconds, when timeouts have expired and tries are used
  * up, more clients come, and servers may restart, which ends the work that they had left for later.
  */
-function aroundLongFault<Asked extends Request>(repair: Repair<Asked>, { random, shrinkable, longFault }: LabDraw, restartChance: number): LabScene {
+function aroundLongFault<Asked extends Request>(
+  repair: Repair<Asked>,
+  { random, shrinkable, longFault }: LabDraw,
+  restartChance: number,
+): LabScene {
   const services = repair.services(random);
   const timesMs = random.chance(0.75) ? [1] : [1, 300];
   const early = [...wavesAt(repair, random, timesMs), ...auditAt(repair, 200, 1)];
@@ -322,14 +326,16 @@ function aroundLongFault<Asked extends Request>(repair: Repair<Asked>, { random,
   const late = createRandom(longFault.seed!, "last seconds");
   const [secondLastMs = 0, lastMs = 0, calmAtMs = 0] = longFault.secondsAtMs.slice(-3);
   const lateTimesMs = late.chance(0.4) ? [secondLastMs + 100] : [];
-  const visits = shrinkable(named([
-    ...early,
-    ...wavesAt(repair, late, lateTimesMs, timesMs.length + 1),
-    ...auditAt(repair, lastMs + 300, 1),
-...auditAt(repair, lastMs + 600, 1),
-    ...auditAt(repair, calmAtMs + 300, timesMs.length + lateTimesMs.length),
-  ]));
-  const outage = earlyOutage ?? repair.outage?.(secondLastMs + 300, late);
+  const visits = shrinkable(
+    named([
+      ...early,
+      ...wavesAt(repair, late, lateTimesMs, timesMs.length + 1),
+      ...auditAt(repair, lastMs + 300, 1),
+      ...auditAt(repair, lastMs + 600, 1),
+      ...auditAt(repair, calmAtMs + 300, timesMs.length + lateTimesMs.length),
+    ]),
+  );
+  const outage = earlyOutage ?? repair.outage?.(secondLastMs + 300, late, longFault.holders);
   const restarting = late.chance(restartChance) ? serversOf(repair) : [];
   const faults = (run: LiveRun): void => {
     outage?.faults?.(run);
@@ -363,7 +369,8 @@ function letRivalsWin(run: LiveRun, kinds: readonly string[], turns: readonly nu
     for (const effect of effects) {
       if (effect.kind === "complete" && node === "client" && --loserLeft === 0) holdInstead();
       if (effect.kind === "complete" && node === "rival" && rivalRequests > 0 && --rivalRequests === 0) endTurn();
-      if (effect.kind !== "send" || node !== "A" || effect.to === "A" || held === undefined || rivalRequests > 0) continue;
+      if (effect.kind !== "send" || node !== "A" || effect.to === "A" || held === undefined || rivalRequests > 0)
+        continue;
       if (!kinds.includes((effect.message as Request | null)?.kind ?? "")) continue;
       const ownTurn = turn;
       rivalRequests = turns[turn]!;
@@ -383,13 +390,30 @@ function contention<Asked extends Request>(repair: Repair<Asked>, { seed, random
     { name: "client", atMs: 1, to: "A", requests: loser(losses), patienceMs: calmAtMs },
     { name: "rival", atMs: 1, to: "B", requests: turns.flat(), patienceMs: calmAtMs },
   ];
-  const faults = (run: LiveRun): void => letRivalsWin(run, kinds, turns.map(({ length }) => length), loser(losses).length);
+  const faults = (run: LiveRun): void =>
+    letRivalsWin(
+      run,
+      kinds,
+      turns.map(({ length }) => length),
+      loser(losses).length,
+    );
   const scene = sceneOf(repair, { services: repair.services(random), visits, faults, calmAtMs });
-  return { ...scene, minMs: 0, deadlineMs: deadlineMs + 5000 * losses, limits: { events: 200_000 }, needsAllFaults: true };
+  return {
+    ...scene,
+    minMs: 0,
+    deadlineMs: deadlineMs + 5000 * losses,
+    limits: { events: 200_000 },
+    needsAllFaults: true,
+  };
 }
 
 function trialsOf<Asked extends Request>(repair: Repair<Asked>) {
-  const long = (title: string, runs: LabTrial["runs"], kinds: LabLongFaults["kinds"], secondsMax: number): LabTrial => ({
+  const long = (
+    title: string,
+    runs: LabTrial["runs"],
+    kinds: LabLongFaults["kinds"],
+    secondsMax: number,
+  ): LabTrial => ({
     title,
     runs,
     scene: (draw) => aroundLongFault(repair, draw, kinds.includes("crash") ? 0 : 0.3),
@@ -401,14 +425,18 @@ function trialsOf<Asked extends Request>(repair: Repair<Asked>) {
   ];
   const unknown: LabTrial[] = [
     { title: "many short faults", runs: [6, 30], scene: (draw) => shortFaults(repair, draw) },
-    long("a long silence", [8, 40], ["busy"], 12),
-    long("an old request", [8, 100], ["restart", "overtaken", "restart"], 2),
+    long("a long silence", [8, 40], ["busy"], 18),
+    long("an old request", [8, 120], serversOf(repair).length > 1 ? ["restart", "overtaken"] : ["restart"], 2),
     long("a long outage", [0, 60], ["crash", "cut", "hold"], 3),
     { title: "messages overtake each other", runs: [10, 120], scene: (draw) => races(repair, draw) },
     long("a very long silence", [0, 26], ["busy"], 110),
   ];
   if (repair.contention)
-    unknown.splice(1, 0, { title: "a rival gets ahead again and again", runs: [1, lossCounts.length], scene: (draw) => contention(repair, draw) });
+    unknown.splice(1, 0, {
+      title: "a rival gets ahead again and again",
+      runs: [1, lossCounts.length],
+      scene: (draw) => contention(repair, draw),
+    });
   return { known, unknown };
 }
 

@@ -197,7 +197,11 @@ async function checkWithProgress(
     if (awaitsEarly && early && early.stage! > 2) {
       awaitsEarly = false;
       status.clear();
-      context.error.line(early.passed ? `✓ Stage ${early.stage}: ${early.name}` : grading.explainCheck(early, { emphasis: terminalStyles(context.error) }));
+      context.error.line(
+        early.passed
+          ? `✓ Stage ${early.stage}: ${early.name}`
+          : grading.explainCheck(early, { emphasis: terminalStyles(context.error), maxLines: 37 }),
+      );
       context.error.line(`Stage ${early.stage} was checked first. Checking the earlier stages…\n`);
     }
     status.show(`[${"#".repeat(Math.floor(share * barWidth)).padEnd(barWidth)}] ${check}`);
@@ -234,7 +238,8 @@ function runChecks(
       drawings: "all",
     });
   }
-  if (overrideFile !== undefined) return grading.checkFile({ root, id, path, cores: learnersCores(), firstStage: options.stage, ...options });
+  if (overrideFile !== undefined)
+    return grading.checkFile({ root, id, path, cores: learnersCores(), firstStage: options.stage, ...options });
   if (root === learner && !existsSync(answerPath(courseFoldersOf(context), id))) {
     context.error.line(
       `exercises/${id}.ts is missing, so the original file is checked: distlab reset ${id} restores it`,

@@ -97,7 +97,8 @@ interface FailureProperties extends PaneProperties {
 export function StageFailure(properties: FailureProperties): JSX.Element {
   const { check, session } = properties;
   // A check that calls the answer's functions, rather than simulating a run, is shown as in any other exercise.
-  const hasCalls = check.run === undefined && (check.calls ?? check.stepped ?? check.expected) !== undefined;
+  const hasCalls =
+    (check.run ?? check.evidence) === undefined && (check.calls ?? check.stepped ?? check.expected) !== undefined;
   return (
     <>
       <h2 class="broken-rule">Broken rule: {check.evidence?.rule ?? check.name}</h2>

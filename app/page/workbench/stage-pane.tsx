@@ -115,7 +115,8 @@ function ChapterText({ session: { chapter, cellId } }: { session: ExerciseSessio
  * Notices about the whole file, whichever stage is selected. `passedStage` is the number of the stage to announce as
  * passed, or 0 for none.
  */
-function Notices({ session,
+function Notices({
+  session,
   selectedStep,
   checkedAnswer: { result, source, storedAt },
   passedStage,
@@ -138,7 +139,12 @@ function Notices({ session,
           <b>{`✓ ${result.passed ? "All stages have" : `Stage ${passedStage} has`} passed${result.isQuick ? " the quick check" : ""}.`}</b>
           {result.isQuick ? " Points come from the thorough check, which tries more runs. " : ""}
           {result.isQuick && result.passed && session.grading.state.value?.passed !== true ? (
-            <button type="button" class="small" disabled={session.grading.phase.value.kind === "checking"} onClick={() => void session.check(true, true)}>
+            <button
+              type="button"
+              class="small"
+              disabled={session.grading.phase.value.kind === "checking"}
+              onClick={() => void session.check(true, true)}
+            >
               Check for the points
             </button>
           ) : null}
@@ -171,19 +177,27 @@ function ResultSummary({ session, selectedStep, result }: PaneProperties & { res
 }
 
 /** The verdict on the learner's stage, while the other stages are still checked. */
-export function EarlyPane({ early, children, ...paneProperties }: PaneProperties & { early: CheckResult; children: ComponentChildren }): JSX.Element {
+export function EarlyPane({
+  early,
+  children,
+  ...paneProperties
+}: PaneProperties & { early: CheckResult; children: ComponentChildren }): JSX.Element {
   // Each report of progress brings a new copy.
   const [check] = useState(early);
   const [selectedStage, setSelectedStage] = useState(check.stage!);
   const { stageTitles = [] } = paneProperties.session.grading.state.value!;
-  const states = stageTitles.map((_, index) => (index + 1 !== check.stage ? "ahead" : check.passed ? "passed" : "failed"));
+  const states = stageTitles.map((_, index) =>
+    index + 1 !== check.stage ? "ahead" : check.passed ? "passed" : "failed",
+  );
   const showsFailure = !check.passed && selectedStage === check.stage;
   return (
     <section class="workbench-stage" aria-label="Task and result">
       <StageTabs titles={stageTitles} states={states} selectedStage={selectedStage} onChoose={setSelectedStage} />
       <div class="outcome" key={selectedStage} tabIndex={0}>
         {children}
-        <p role="status"><b>{`Stage ${check.stage} ${check.passed ? "passes" : "fails"}. Checking the other stages…`}</b></p>
+        <p role="status">
+          <b>{`Stage ${check.stage} ${check.passed ? "passes" : "fails"}. Checking the other stages…`}</b>
+        </p>
         <Specification session={paneProperties.session} stage={selectedStage} isBrief={showsFailure} />
         {showsFailure ? <StageFailure {...paneProperties} check={check} source={check.stepped?.file.text} /> : null}
       </div>

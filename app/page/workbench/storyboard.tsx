@@ -139,7 +139,9 @@ export function StoryboardTable(properties: Properties): JSX.Element {
     rowFrames.flatMap((frame, index) => [
       ...(frame.waits ?? []).map((wait) => (
         <tr key={`${index} ${wait}`} class="story-wait">
-          <th scope="row" aria-label="meanwhile">…</th>
+          <th scope="row" aria-label="meanwhile">
+            …
+          </th>
           <td colSpan={columns.length + 1}>{wait}</td>
         </tr>
       )),

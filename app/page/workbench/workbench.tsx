@@ -134,17 +134,25 @@ function WorkbenchLayout({ session, isOpen }: Properties): JSX.Element {
     selectedStep.value = null;
   }, [phase]);
   const early = phase.kind === "checking" ? session.grading.progress.value?.early : undefined;
-  const notices = (<>
-        {isOpen ? <Banners chapter={session.chapter} /> : null}
-        {phase.kind === "failed" ? <p class="bad">The check failed: {phase.reason}</p> : null}
-        {showsHints ? <Hints session={session} /> : null}
-</>);
+  const notices = (
+    <>
+      {isOpen ? <Banners chapter={session.chapter} /> : null}
+      {phase.kind === "failed" ? <p class="bad">The check failed: {phase.reason}</p> : null}
+      {showsHints ? <Hints session={session} /> : null}
+    </>
+  );
   return (
     <main class="workbench exercise" ref={element} tabIndex={-1} aria-label="Workbench">
       <style>{style}</style>
       <Header session={session} showsHints={showsHints} onToggleHints={() => setShowsHints(!showsHints)} />
       <CodePane session={session} selectedStep={selectedStep} />
-{early ? <EarlyPane {...{ session, selectedStep, early }}>{notices}</EarlyPane> : <StagePane key={checkedAnswer?.key} {...{ session, selectedStep, checkedAnswer }}>{notices}</StagePane>}
+      {early ? (
+        <EarlyPane {...{ session, selectedStep, early }}>{notices}</EarlyPane>
+      ) : (
+        <StagePane key={checkedAnswer?.key} {...{ session, selectedStep, checkedAnswer }}>
+          {notices}
+        </StagePane>
+      )}
     </main>
   );
 }

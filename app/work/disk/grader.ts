@@ -36,7 +36,15 @@ const createChecker = (folders: CourseFolders): ExerciseChecker<DiskCheckOptions
   solution: (id) => readText(grading.exerciseFiles(folders.course, id).solution),
   stageSolution: (id, stage) => readText(grading.stageSolution(folders.course, id, stage)),
   check: (id, _answer, options, failingRuns, firstStage) =>
-    grading.checkFile({ root: folders.course, id, path: answerOrStubPath(folders, id), kept: failingRuns, firstStage: options.stage ?? firstStage, cores: learnersCores(), ...options }),
+    grading.checkFile({
+      root: folders.course,
+      id,
+      path: answerOrStubPath(folders, id),
+      kept: failingRuns,
+      firstStage: options.stage ?? firstStage,
+      cores: learnersCores(),
+      ...options,
+    }),
 });
 
 /** A learner's answers, attempts, progress and predictions. */

@@ -22,7 +22,8 @@ import type { AnswerPlace } from "../feedback/replay-text";
 import type { CheckProgress, CheckResult, ShownRun } from "../result";
 
 /** How the checks are run. */
-export interface RunOptions extends Partial<Pick<Setting, "seedOffset" | "finished">>, Omit<StageCheckOptions, "stage"> {
+export interface RunOptions
+  extends Partial<Pick<Setting, "seedOffset" | "finished">>, Omit<StageCheckOptions, "stage"> {
   /** Called when a check begins and, in an exercise with stages, after each further per cent of progress. */
   readonly onProgress?: (progress: CheckProgress) => void;
   /** Which failing runs are drawn. Default: the smallest one. */
@@ -73,7 +74,14 @@ function runInOrder(exercise: Exercise, answer: Answer, options: RunOptions): re
   const verdicts = selected.flatMap((check, index) => {
     if ((hasTargetFailed && hasPassed) || (!isBrief && (check.stage ?? 0) > failedStage)) return [];
     const onProgress = startProgress(check, index, selected.length, options);
-    const setting = { seedOffset, exports, isQuick, onProgress, finished: options.finished, ...(seed === undefined ? {} : { seed }) };
+    const setting = {
+      seedOffset,
+      exports,
+      isQuick,
+      onProgress,
+      finished: options.finished,
+      ...(seed === undefined ? {} : { seed }),
+    };
     let isCalled = false;
     let failedLog: CallLog | undefined;
     const wrapped = withPurityChecks(answer, pureFunctionNames, {

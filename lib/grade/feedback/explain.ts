@@ -91,12 +91,21 @@ function exerciseParts(result: ExerciseResult, settings: Settings): PartsAround 
   return [["", ...failureLines(withoutHint, settings), "", ...failureLines(failure, settings), ""], []];
 }
 
-function labParts({ checks, problems }: ExerciseResult, settings: Settings): PartsAround {
-  const failures = failuresToExplain(checks).filter(({ message }) => !problems.includes(message));
+/** The lines that a storyboard leaves to the report's heading and the count of checks, and at most to its closing parts. */
+const reservedLines = { frame: 4, closing: 8 };
+
+function labParts(result: ExerciseResult, settings: Settings): PartsAround {
+  const failures = failuresToExplain(result.checks).filter(({ message }) => !result.problems.includes(message));
+  const plainFailures = failures.flatMap((check) => (check.evidence ? [] : ["", ...failureLines(check, settings)]));
+  const closingHeight = Math.min(reservedLines.closing, heightOf(closingParts(result, settings.emphasis)));
+  const room = {
+    ...settings,
+    maxLines: settings.maxLines - reservedLines.frame - closingHeight - heightOf(plainFailures),
+  };
   // A storyboard (the key steps of the failing run) goes first, so that it is visible without scrolling.
   const leading = failures[0]?.evidence?.storyboard ? failures.shift() : undefined;
-  const others = failures.flatMap((check) => ["", ...failureLines(check, settings)]);
-  return [leading ? [...failureLines(leading, settings), ""] : [], others];
+  const others = failures.flatMap((check) => ["", ...failureLines(check, room)]);
+  return [leading ? [...failureLines(leading, room), ""] : [], others];
 }
 
 /** The heading of a story. */
@@ -266,13 +275,15 @@ function labFailureLines(check: CheckResult, settings: Settings): readonly Repor
   const lines: ReportPart[] = [
     `${emphasis.bad("✗")} ${emphasis.strong(`Stage ${stage}: ${name}`)}`,
     ...(check.note === undefined ? [] : [`  ${check.note}`]),
-    ...evidenceLines(evidence!, message, seed),
   ];
-  if (hint !== undefined) lines.push(`  ${emphasis.quiet("Hint:")} ${plainHint(hint)}`);
+  const hintLines = hint === undefined ? [] : [`  ${emphasis.quiet("Hint:")} ${plainHint(hint)}`];
+  // One line points to the whole run, and printed lines can be cut to four.
+  const otherHeight = heightOf([...lines, ...hintLines]) + 1 + (run?.printed ? 4 : 0);
+  lines.push(...evidenceLines(evidence!, message, seed, settings.maxLines - otherHeight), ...hintLines);
   if (run === undefined) return lines;
-  if (full) return [...lines, "", ...runLines(run, "The whole run:", { ...settings, diagram: false })];
-  lines.push(cutInTheMiddle(printedLines(run), seeAll).map((line) => `  ${line}`));
-  if (seeAll !== "") lines.push(`  ${emphasis.quiet("The whole run:")} ${seeAll}`);
+  if (full) lines.push("", ...runLines(run, "The whole run:", { ...settings, diagram: false }));
+  else lines.push(cutInTheMiddle(printedLines(run), seeAll).map((line) => `  ${line}`));
+  if (!full && seeAll !== "") lines.push(`  ${emphasis.quiet("The whole run:")} ${seeAll}`);
   if (replay !== undefined)
     lines.push("  To replay it in a notebook cell:", ...replay.split("\n").map((line) => `    ${line}`));
   return lines;

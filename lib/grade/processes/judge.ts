@@ -117,7 +117,9 @@ function playShare(
     return true;
   };
   try {
-    const answer = confinement.withTimeLimit(checkMsMax, () => confinement.load(script, { millisecondsMax: checkMsMax }));
+    const answer = confinement.withTimeLimit(checkMsMax, () =>
+      confinement.load(script, { millisecondsMax: checkMsMax }),
+    );
     for (const stage of stages)
       if (!confinement.withTimeLimit(checkMsMax, () => withStepBudget(answer, () => passes(answer, stage)))) return;
   } catch {

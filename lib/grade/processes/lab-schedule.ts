@@ -29,7 +29,11 @@ class SharedParts {
   private readonly stopper = new AbortController();
   private onChange = (): void => {};
 
-  constructor(start: StartJudge, stages: readonly number[], private readonly cores: number) {
+  constructor(
+    start: StartJudge,
+    stages: readonly number[],
+    private readonly cores: number,
+  ) {
     for (const stage of stages) this.parts.set(stage, []);
     const onPart = (stage: number, index: number, part: StagePart): void => {
       this.parts.get(stage)![index] = part;

@@ -85,7 +85,8 @@ function checkNames({ config, services = {}, clients = {} }: LabScene): void {
 
 /** The errors that a slip in JavaScript causes, and plain ones. Any other belongs to the answer, or to a limit. */
 const ownErrorNames = ["Error", "TypeError", "RangeError", "ReferenceError", "SyntaxError", "OptionError", "String"];
-const isOwnError = (error: unknown): boolean => ownErrorNames.includes((error as Error | undefined)?.constructor?.name ?? "Error");
+const isOwnError = (error: unknown): boolean =>
+  ownErrorNames.includes((error as Error | undefined)?.constructor?.name ?? "Error");
 
 function guarded<Inputs extends unknown[], Result>(
   field: string,

@@ -100,7 +100,10 @@ export function planLongFault(
     isDouble: random.chance(kind === "busy" ? 0.6 : 0.5),
     pausesFromMs: Math.max(recordedMsOf(options), Math.ceil(message.atMs) + 2 * holdingMs),
     // Silence has to outlast a bounded number of retries. The other faults need long pauses, but few seconds.
-    seconds: Math.max(2, kind === "cut" || kind === "busy" ? logUniform(random, 0.6 * secondsMax, secondsMax) : tail(random, secondsMax)),
+    seconds: Math.max(
+      2,
+      kind === "cut" || kind === "busy" ? logUniform(random, 0.6 * secondsMax, secondsMax) : tail(random, secondsMax),
+    ),
     pauseMs: Math.min(maxPauseMs, Math.max(Math.ceil(1.1 * longestTimerMs), logUniform(random, ...pauseRangeMs))),
     pausesOften: random.chance(0.5) || longestTimerMs > 1000,
     endsAfterPause: random.chance(0.5),
@@ -109,10 +112,18 @@ export function planLongFault(
 }
 
 const firstOfRun = (group: readonly RecordedMessage[], drawn: RecordedMessage): RecordedMessage =>
-  group.reduce((first, other) => (other.seed === first.seed && other.to === first.to && other.atMs < first.atMs ? other : first), drawn);
+  group.reduce(
+    (first, other) => (other.seed === first.seed && other.to === first.to && other.atMs < first.atMs ? other : first),
+    drawn,
+  );
 
 /** Counting messages, not time, lets an old request arrive between any two requests of a recovery, however slow. */
-function planDelay(kind: Kind, message: LongFault["message"], groups: MessageGroups, random: Random): Pick<LongFault, "holders" | "overtakenBy" | "delayMs"> {
+function planDelay(
+  kind: Kind,
+  message: LongFault["message"],
+  groups: MessageGroups,
+  random: Random,
+): Pick<LongFault, "holders" | "overtakenBy" | "delayMs"> {
   if (kind === "busy") {
     const others = random.shuffled([...groups.servicesByKind.get(message.kind)!].filter((name) => name !== message.to));
     // Replicas differ most if only one of them goes on.
@@ -128,9 +139,19 @@ function planDelay(kind: Kind, message: LongFault["message"], groups: MessageGro
 export function servicesUnder(fault: LongFault, { services = {}, config }: LabScene): LabNodes {
   const { message, holders = [], overtakenBy } = fault;
   const senders = fault.kind === "busy" ? config.servers : [message.from];
-  const hold = { kind: message.kind, senders, fromMs: message.atMs, untilMs: timelineOf(fault).endsAtMs, overtakenBy, loses: fault.kind === "busy" && fault.isDouble };
+  const hold = {
+    kind: message.kind,
+    senders,
+    fromMs: message.atMs,
+    untilMs: timelineOf(fault).endsAtMs,
+    overtakenBy,
+    loses: fault.kind === "busy" && fault.isDouble,
+  };
   return Object.fromEntries(
-    Object.entries(services).map(([name, service]) => [name, holders.includes(name) ? holding(service as AnyProtocol, hold) : service]),
+    Object.entries(services).map(([name, service]) => [
+      name,
+      holders.includes(name) ? holding(service as AnyProtocol, hold) : service,
+    ]),
   );
 }
 

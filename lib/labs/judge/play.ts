@@ -93,7 +93,12 @@ function withScene(setup: Setup): PreparedRun {
     workload.filter(() => !omittedIndices.has(itemCount++));
   const seed = sceneSeedOf(setup);
   const draw = { seed, random: createRandom(seed, "cast"), shrinkable };
-  const ownScene = checkedScene(trial, longFault ? { ...draw, longFault: { ...timelineOf(longFault), seed: setup.seed } } : draw);
+  const ownScene = checkedScene(
+    trial,
+    longFault
+      ? { ...draw, longFault: { ...timelineOf(longFault), seed: setup.seed, holders: longFault.holders } }
+      : draw,
+  );
   const scene = longFault ? withRoomFor(longFault, ownScene) : ownScene;
   return { ...setup, scene, items: itemCount, system: systems(scene.config) };
 }
@@ -305,7 +310,8 @@ function findProblem(
 }
 
 /** How JavaScript engines word a slip in a program, as opposed to a refusal that a lab's author has written. */
-const slipPattern = /^Cannot (?:read|set|destructure) |^can't (?:access|find) |is not (?:a function|iterable|defined)|is not an object \(/i;
+const slipPattern =
+  /^Cannot (?:read|set|destructure) |^can't (?:access|find) |is not (?:a function|iterable|defined)|is not an object \(/i;
 
 /**
  * Converts a handler's error into a finding. If a service or client refuses a server's message, the message is

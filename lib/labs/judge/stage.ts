@@ -97,11 +97,19 @@ const playSeed = (plan: StagePlan, systems: LabSystems, seed: number): JudgedRun
 
 function summaryOf(judgedRun: JudgedRun, { seeds }: StagePlan, { seedFrom = 0 }: StageOptions): RunSummary {
   const { seed, scores, reachedSituation } = judgedRun;
-  return { scores, reachedSituation, ...runRemarksOf(judgedRun, Math.floor(seed / seeds.step) - seedFrom <= runsToInspect) };
+  return {
+    scores,
+    reachedSituation,
+    ...runRemarksOf(judgedRun, Math.floor(seed / seeds.step) - seedFrom <= runsToInspect),
+  };
 }
 
 /** Returns a function that plays one part of the stage, whatever was played before. It returns undefined for a failure. */
-export function partsOf(plan: StagePlan, createSystem: LabSystems, options: StageOptions): (index: number) => StagePart | undefined {
+export function partsOf(
+  plan: StagePlan,
+  createSystem: LabSystems,
+  options: StageOptions,
+): (index: number) => StagePart | undefined {
   const [systems, seeds] = [memoiseSystems(createSystem), plannedSeeds(plan, options)];
   return (index) => {
     if (index === 0) {
@@ -119,7 +127,12 @@ export function partsOf(plan: StagePlan, createSystem: LabSystems, options: Stag
  * @param finished the first parts, if other cores have played them
  * @throws OptionError if `options.seed` does not belong to this stage
  */
-export function judgeStage(plan: StagePlan, createSystem: LabSystems, options: StageOptions, finished: readonly StagePart[] = []): LabVerdict {
+export function judgeStage(
+  plan: StagePlan,
+  createSystem: LabSystems,
+  options: StageOptions,
+  finished: readonly StagePart[] = [],
+): LabVerdict {
   const systems = memoiseSystems(createSystem);
   if (options.seed !== undefined) return judgeSeed(plan, systems, options.seed, options.shrink !== false);
   const searchResult = (finished[0] as string | undefined) ?? plan.search?.(systems, options.thorough === true) ?? "";

@@ -229,7 +229,7 @@ export const stages: readonly Stage[] = [
       trial("a rival's request for votes arrives after the election", [3], [slow], 8, 60),
       { ...trial("logs diverge after a backlog that they share", [3], [slow], 3, 16), backlogs: [10, 60, 140] },
       longFaults([3], true, 0, 70),
-{ ...longFaults([3], true, 0, 24), longFaults: { kinds: ["restart"], recordedMs: 2000, secondsMax: 2 } },
+      { ...longFaults([3], true, 0, 24), longFaults: { kinds: ["restart"], recordedMs: 2000, secondsMax: 2 } },
     ],
   },
   {

@@ -126,10 +126,16 @@ class StepReader {
       this.states.set(node, state);
       const view = this.servers.includes(node) ? shareStructure(previousStep?.view, this.system.viewOf(state)) : null;
       const sent = effects.slice(0, effectsKept).filter((effect) => effect.kind === "send");
-      return { after: shareStructure(previousStep?.after, withoutHeld(ownFields(state))) as Data, view, effects, effectsKept, sent,
-isHeld: event.kind === "deliver" && !this.servers.includes(node) && heldIn(state).count > count,
-...(event.kind === "deliver" && heldIn(state).lost > lost && { kind: "lose" as const }),
-...(event.kind === "timer" && event.timer === holdingKey && oldest && this.carryingOut(node, oldest)) };
+      return {
+        after: shareStructure(previousStep?.after, withoutHeld(ownFields(state))) as Data,
+        view,
+        effects,
+        effectsKept,
+        sent,
+        isHeld: event.kind === "deliver" && !this.servers.includes(node) && heldIn(state).count > count,
+        ...(event.kind === "deliver" && heldIn(state).lost > lost && { kind: "lose" as const }),
+        ...(event.kind === "timer" && event.timer === holdingKey && oldest && this.carryingOut(node, oldest)),
+      };
     } catch (error) {
       if (error instanceof HandlerError) return { error };
       throw error;
@@ -138,7 +144,9 @@ isHeld: event.kind === "deliver" && !this.servers.includes(node) && heldIn(state
 
   /** A held request is carried out in a timer's step, which is shown as that request's delivery. */
   private carryingOut(node: NodeId, { from, message }: HeldRequest): Partial<RunStep> | undefined {
-    const heldSince = this.steps.find((step) => step.isHeld && step.node === node && step.from === from && sameData(step.message, message));
+    const heldSince = this.steps.find(
+      (step) => step.isHeld && step.node === node && step.from === from && sameData(step.message, message),
+    );
     return heldSince && { kind: "deliver", from, message, heldSince, sentIn: heldSince.sentIn! };
   }
 
@@ -204,9 +212,17 @@ isHeld: event.kind === "deliver" && !this.servers.includes(node) && heldIn(state
 }
 
 /** The requests that a service holds because of a long fault, or because its handler has returned `notYet`. */
-function heldIn(state: Data): { readonly count: number; readonly lost: number; readonly oldest: HeldRequest | undefined } {
+function heldIn(state: Data): {
+  readonly count: number;
+  readonly lost: number;
+  readonly oldest: HeldRequest | undefined;
+} {
   const { [holdingKey]: held, serving } = (state ?? {}) as { [holdingKey]?: Holding; serving?: { held?: Data[] } };
-  return { count: (held?.arrivals ?? 0) + (serving?.held?.length ?? 0), lost: held?.lost ?? 0, oldest: held?.requests?.[0] };
+  return {
+    count: (held?.arrivals ?? 0) + (serving?.held?.length ?? 0),
+    lost: held?.lost ?? 0,
+    oldest: held?.requests?.[0],
+  };
 }
 
 function withoutHeld(state: Data): Data {

@@ -127,7 +127,13 @@ export function storyboardOf(source: StorySource): Storyboard {
     ...(lastProgress !== undefined && { lastProgress }),
     ...(scheduleLength !== undefined && scheduleLength > 0 && { lastFaulty: scheduleLength }),
   };
-  return { subject: story.subject, steps: stepCount, columns, frames: source.withWaits(chosenFrames), ...(ending && { ending }) };
+  return {
+    subject: story.subject,
+    steps: stepCount,
+    columns,
+    frames: source.withWaits(chosenFrames),
+    ...(ending && { ending }),
+  };
 }
 
 /** Whether a timer fires, and is only set again. */

@@ -27,7 +27,12 @@ function wrapParts(parts: readonly string[], firstPrefix: string, laterPrefix: s
 const wrapParagraph = (text: string): readonly string[] => wrapParts(text.split(" "), "  ", "    ");
 
 /** The broken rule, what happened, the storyboard, and how the run was found; if possible in `maxLines`. */
-export function evidenceLines(evidence: LabEvidence, sentence: string, seed: number | undefined, maxLines = Infinity): readonly string[] {
+export function evidenceLines(
+  evidence: LabEvidence,
+  sentence: string,
+  seed: number | undefined,
+  maxLines = Infinity,
+): readonly string[] {
   const { rule, situation, isShrunk, storyboard } = evidence;
   const details = [...(seed === undefined ? [] : [`seed ${seed}`]), ...(isShrunk ? ["then shrunk"] : [])];
   const lines = [

@@ -15,12 +15,23 @@ import { fieldsOf } from "./story";
 export type WithWaits = (frames: readonly StoryFrame[]) => readonly StoryFrame[];
 
 /** A wait begins in the step `from`. It is shown if one of the steps that it concerns is, and once for each topic. */
-type Wait = { readonly from: RunStep; readonly concerns: readonly (RunStep | undefined)[]; readonly topic: string; readonly text: string };
+type Wait = {
+  readonly from: RunStep;
+  readonly concerns: readonly (RunStep | undefined)[];
+  readonly topic: string;
+  readonly text: string;
+};
 type Pause = { readonly node: string; readonly event: number; readonly atMs: Millis; untilMs: Millis };
 
 const maxWaits = 3;
 
-export function waitsOf(trace: Trace, steps: readonly RunStep[], allFrames: Frames, { network }: LabScene, showsTimes: boolean): WithWaits {
+export function waitsOf(
+  trace: Trace,
+  steps: readonly RunStep[],
+  allFrames: Frames,
+  { network }: LabScene,
+  showsTimes: boolean,
+): WithWaits {
   const pauses = showsTimes ? pausesOf(trace) : [];
   const usualMs = [network?.latencyMs ?? 15].flat().at(-1);
   const lateMs = showsTimes && typeof usualMs === "number" ? 3 * usualMs : undefined;
@@ -36,7 +47,10 @@ export function waitsOf(trace: Trace, steps: readonly RunStep[], allFrames: Fram
       const isSince = (event: number): boolean => event >= (frames[index - 1]?.event ?? 0) && event < frame.event;
       const texts = [
         ...shown.filter(({ from }) => isSince(allFrames.eventOf(from))).map(({ text }) => text),
-        ...pauseTexts(pauses.filter(({ event }) => isSince(event)), trace.nodes),
+        ...pauseTexts(
+          pauses.filter(({ event }) => isSince(event)),
+          trace.nodes,
+        ),
       ];
       return texts.length === 0 ? frame : { ...frame, waits: texts };
     });
@@ -45,18 +59,21 @@ export function waitsOf(trace: Trace, steps: readonly RunStep[], allFrames: Fram
 
 function heldRequests(steps: readonly RunStep[]): readonly Wait[] {
   const releases = new Map(steps.map((step) => [step.heldSince, step]));
-  return steps.filter(({ isHeld }) => isHeld).map((step) => {
-    const topic = `${step.node} holds ${kindOf(step.message).slice(0, 40)}`;
-    const text = `${topic} from ${step.from} (step ${step.number}), and does not carry it out yet`;
-    return { from: step, concerns: [step, step.sentIn, releases.get(step)], topic, text };
-  });
+  return steps
+    .filter(({ isHeld }) => isHeld)
+    .map((step) => {
+      const topic = `${step.node} holds ${kindOf(step.message).slice(0, 40)}`;
+      const text = `${topic} from ${step.from} (step ${step.number}), and does not carry it out yet`;
+      return { from: step, concerns: [step, step.sentIn, releases.get(step)], topic, text };
+    });
 }
 
 /** A message is delayed if it takes longer than `lateMs`; in a run without times, if a timeout at either end expires first. */
 function delays(steps: readonly RunStep[], pauses: readonly Pause[], lateMs: Millis | undefined): readonly Wait[] {
   const arrivals = new Map<RunStep | undefined, RunStep[]>();
   for (const step of steps)
-    if (step.first.kind === "deliver" || step.kind === "lose") arrivals.set(step.sentIn, [...(arrivals.get(step.sentIn) ?? []), step]);
+    if (step.first.kind === "deliver" || step.kind === "lose")
+      arrivals.set(step.sentIn, [...(arrivals.get(step.sentIn) ?? []), step]);
   const timeouts = steps.filter((step) => step.abandons !== undefined || isLongTimer(step));
   return steps.flatMap((from) =>
     from.sent.flatMap(({ to, message }) => {
@@ -67,13 +84,20 @@ function delays(steps: readonly RunStep[], pauses: readonly Pause[], lateMs: Mil
       const end = arrival ?? steps.at(-1)!;
       const [sentAtMs, tookMs] = [from.first.at, end.first.at - from.first.at];
       if (lateMs !== undefined) {
-        const explains = ({ node, atMs, untilMs }: Pause): boolean => node === to && atMs <= sentAtMs + lateMs && untilMs >= end.first.at - lateMs;
+        const explains = ({ node, atMs, untilMs }: Pause): boolean =>
+          node === to && atMs <= sentAtMs + lateMs && untilMs >= end.first.at - lateMs;
         if (tookMs <= lateMs || pauses.some(explains)) return [];
       }
-      const timeout = timeouts.find(({ number, node }) => number > from.number && number <= end.number && (node === to || node === from.node));
+      const timeout = timeouts.find(
+        ({ number, node }) => number > from.number && number <= end.number && (node === to || node === from.node),
+      );
       if (lateMs === undefined && timeout === undefined) return [];
       const topic = `${kind === "ok" ? "the reply" : kind.slice(0, 40)} from ${from.node} to ${to} (step ${from.number})`;
-      const length = !arrival ? ", and is still on its way at the end" : lateMs === undefined ? ` until step ${end.number}` : `: it takes ${timeText(tookMs)}`;
+      const length = !arrival
+        ? ", and is still on its way at the end"
+        : lateMs === undefined
+          ? ` until step ${end.number}`
+          : `: it takes ${timeText(tookMs)}`;
       return { from, concerns: [from, arrival, timeout], topic, text: `${topic} is delayed${length}` };
     }),
   );

@@ -193,6 +193,14 @@ test.runIf(hasServer)(
     await says(page, "The code is selected");
     const code = await exerciseOf(page).locator(".replay pre").textContent();
     expect(await page.evaluate("getSelection().getRangeAt(0).toString()")).toBe(code);
+
+    // The next check begins with stage 4, and shows its failure while the earlier stages are checked.
+    await press(page, "Check thoroughly");
+    await says(page, "Stage 4 fails. Checking the other stages");
+    expect(await page.locator(".story-frame").count()).toBeGreaterThan(0);
+    await picture(page, "stages-early");
+    await press(page, "Stop");
+    await says(page, "the check was stopped before its end");
   },
   180_000,
 );

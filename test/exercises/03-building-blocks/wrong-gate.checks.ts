@@ -74,7 +74,10 @@ export default repairExercise<Asked>({
     faults: (run) => void run.inject(linkFault("db", "A", { atMs: 0, untilMs: 100, latencyMs: 300 })),
   },
   contention: {
-kinds: ["swap", "set", "delete"], loser: (losses) => [change(2 * losses + 1), ...lookUps(1)], rival: (number) => [change(2 * number), ...lookUps(1)] },
+    kinds: ["swap", "set", "delete"],
+    loser: (losses) => [change(2 * losses + 1), ...lookUps(1)],
+    rival: (number) => [change(2 * number), ...lookUps(1)],
+  },
   expectedReply: ({ kind }, result) => (kind === "change" || isEntry(result) ? undefined : "{ revision, gate }"),
   safety({ calls, answered, stateOf, isQuiet }) {
     const { entry, reads } = stateOf<Database>("db");

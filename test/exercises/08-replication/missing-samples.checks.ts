@@ -52,8 +52,11 @@ export default repairExercise<Asked>({
     },
     operator: retire("east", 1500),
   },
-  outage(atMs, random) {
-    const [name, hasFailed] = [random.pick(["east", "east", "west"]), random.chance(0.7)];
+  outage(atMs, random, behind = []) {
+    // It hurts most to lose the only store that is up to date.
+    const current = ["east", "west"].filter((name) => !behind.includes(name));
+    const names = current.length === 1 && random.chance(0.75) ? current : ["east", "east", "west"];
+    const [name, hasFailed] = [random.pick(names), random.chance(0.7)];
     const operator = retire(name, atMs + random.index(400));
     return hasFailed ? { operator, faults: (run) => failForGood(run, name, atMs) } : { operator };
   },

@@ -61,7 +61,11 @@ export default repairExercise<Asked>({
     "The solution writes a row whose only purpose is to conflict, which is called materialising the conflict. That row could also hold the sailing's total weight.",
   services: () => ({ db }),
   wave(number, random) {
-    const weights = random.pick([[15, 15, 20, 25], [15, 15, 20, 25], [2, 5, 10, 19, 30, 36, 40]]);
+    const weights = random.pick([
+      [15, 15, 20, 25],
+      [15, 15, 20, 25],
+      [2, 5, 10, 19, 30, 36, 40],
+    ]);
     return ["lorry", "coach", "tanker"].map((name) => board(number, name, random.pick(weights)));
   },
   incident: {
@@ -71,7 +75,10 @@ export default repairExercise<Asked>({
     ],
   },
   contention: {
-kinds: ["commit"], loser: (losses) => board(1, "lorry", limit - losses), rival: (number) => board(1, `car${number}`, 1) },
+    kinds: ["commit"],
+    loser: (losses) => board(1, "lorry", limit - losses),
+    rival: (number) => board(1, `car${number}`, 1),
+  },
   expectedReply: (_request, result) => (typeof result === "boolean" ? undefined : "true or false"),
   safety({ calls, stateOf }) {
     const { versions } = stateOf<Database>("db");

@@ -77,8 +77,13 @@ export default repairExercise<Asked>({
   servers: ["A"],
   entrance: "broker",
   services: () => ({ broker, db }),
-  wave: (_number, random) =>
-    [1, 2, 3].map(() => [{ kind: "append", turbine: random.pick(turbines), kwh: random.pick([5, 5, 12, 30]) }]),
+  wave(_number, random) {
+    // A stale total does harm only if the next reading is from the same turbine.
+    const sources = random.pick([turbines, turbines, ["hill"], ["shore"]]);
+    return [1, 2, 3, 4].map(() => [
+      { kind: "append", turbine: random.pick(sources), kwh: random.pick([5, 5, 12, 30]) },
+    ]);
+  },
   incident: {
     visits: [1, 2000].map((atMs) => ({ atMs, to: "broker", requests: [{ kind: "append", turbine: "hill", kwh: 5 }] })),
     faults(run) {

@@ -43,7 +43,10 @@ test.each([
   [{ faults: (run: LiveRun) => run.beforeEffect(slip) }, /a function of the lab threw TypeError/],
   [{ faults: (run: LiveRun) => run.at(1, slip) }, /a function of the lab threw TypeError/],
   [{ script: (run: LiveRun) => ({ advance: () => run.nowMs > 0 && slip() }) }, /scene.script threw TypeError/],
-  [{ safety: () => ({ rule: "no", sentence: "no" }), story: () => ({ subject: "", notes: slip }) }, /a function of the lab threw/],
+  [
+    { safety: () => ({ rule: "no", sentence: "no" }), story: () => ({ subject: "", notes: slip }) },
+    /a function of the lab threw/,
+  ],
   [{ services: { bank: service({ state: { keys: [] }, requests: { pay: slip } }) } }, /own node bank failed on pay/],
   [{ calmAtMs: "soon" }, /scene.calmAtMs is "soon"/],
   [{ clients: { ann: { name: "ann", start: () => [][0]![0], onMessage() {} } } }, /the lab's own node ann failed/],
@@ -163,7 +166,9 @@ describe("long faults", () => {
 
   test("that are misspelt, or mostly untried, get a remark", () => {
     expect(judged({}, serving(pay), { longFault: longFaults } as never).note).toContain("did you mean longFaults?");
-    expect(judged({}, serving(pay), { runs: [2, 2], longFaults }).note).toMatch(/^For the lab's author .*only 2 of the \d+ long faults/);
+    expect(judged({}, serving(pay), { runs: [2, 2], longFaults }).note).toMatch(
+      /^For the lab's author .*only 2 of the \d+ long faults/,
+    );
     expect(underLongFaults(pay).note ?? "").not.toContain("long faults");
   });
 

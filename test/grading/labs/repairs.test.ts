@@ -7,7 +7,9 @@ import { grading, root } from "../answers/both-ways";
 const [topUp, samples] = ["05-two-generals/double-top-up", "08-replication/missing-samples"];
 const [ferry, totals] = ["21-isolation/overloaded-ferry", "22-logs-and-streams/inflated-totals"];
 const sourceOf = (id: string, name: string): string =>
-  name === "stub" || name === "solution" ? readFileSync(grading.exerciseFiles(root, id)[name], "utf8") : readMutant(root, id, name).source;
+  name === "stub" || name === "solution"
+    ? readFileSync(grading.exerciseFiles(root, id)[name], "utf8")
+    : readMutant(root, id, name).source;
 const checked = (id: string, name: string, options: Partial<Parameters<typeof grading.checkFile>[0]> = {}) =>
   grading.checkFile({ root, id, source: sourceOf(id, name), types: false, drawings: "none", ...options });
 
@@ -17,15 +19,17 @@ test.each([
   [ferry, "three-conflicts", /Found by: a rival gets ahead/],
   [totals, "expects-only-the-total", /… db holds write from A.*db carries out write from A, held since/s],
 ])("%s: the report on %s shows the fault, on one screen", { tags: "long" }, async (id, name, fault) => {
-  const report = grading.explainResult(await checked(id, name));
+  const result = await checked(id, name);
+  const checks = result.checks.map(({ replay: _replay, ...check }) => check);
+  const report = grading.explainResult({ ...result, checks }, { maxLines: 35 });
   expect(report).toMatch(fault);
   // The command line adds five lines.
   expect(report.split("\n").length).toBeLessThanOrEqual(35);
 });
 
 test.each([
-  [totals, "solution", 10],
   [topUp, "stub", 0],
+  [topUp, "solution", 10],
   [totals, "expects-only-the-total", 2],
 ])("%s: %s gets the same result with the last stage first, on two cores", { tags: "long" }, async (id, name, score) => {
   const seen: { stage?: number; share: number; early?: object }[] = [];

@@ -42,10 +42,14 @@ const exerciseChecker: ExerciseChecker<CheckRequest & { readonly lines?: boolean
   stageSolution: async (id, stage) => (await requireExercise(id)).stageSolutions?.[stage - 1] ?? null,
   // The option `lines` asks which lines ran in a failure.
   check: (id, answer, { isThorough = false, ...watchOptions }, failingRuns, firstStage) =>
-    checkInTab(siteFiles, chapterCompiler, id, answer, { isQuick: !isThorough, kept: failingRuns, firstStage,
-// Each worker loads the library anew, which pays only in a thorough check.
-cores: isThorough ? Math.min(4, navigator.hardwareConcurrency) : 1,
-...watchOptions }),
+    checkInTab(siteFiles, chapterCompiler, id, answer, {
+      isQuick: !isThorough,
+      kept: failingRuns,
+      firstStage,
+      // Each worker loads the library anew, which pays only in a thorough check.
+      cores: isThorough ? Math.min(4, navigator.hardwareConcurrency) : 1,
+      ...watchOptions,
+    }),
 };
 
 /** Opens the browser's store, and the services over it for answers, check attempts and progress. */

@@ -128,6 +128,27 @@ function formatNewTypeErrors(diagnostics: readonly TypeFault[], failures: readon
     .map(({ line, message }) => `line ${line}: ${message}`);
 }
 
+/** Starts the judges of one answer, which share its time limit. */
+function judgesOf(
+  parts: CheckParts,
+  { root, checks }: AnswerToCheck,
+  judgement: Task["judgement"],
+  limits: JudgeLimits,
+): StartJudge {
+  const endMs = performance.now() + limits.timeMsMax;
+  return async (further, watch) => {
+    const timeMsMax = Math.max(1, Math.ceil(endMs - performance.now()));
+    const report = await parts.judge(
+      { checks, judgement: { ...judgement, ...further } },
+      { ...limits, timeMsMax },
+      root,
+      watch,
+    );
+    const [left, whole] = [`the answer ${tookLonger(timeMsMax)}`, `the answer ${tookLonger(limits.timeMsMax)}`];
+    return { ...report, unfinished: report.unfinished.map((text) => (text === left ? whole : text)) };
+  };
+}
+
 /** Compiles, judges and scores an answer. The answer's errors are reported in the result, never thrown. */
 export async function checkAnswer(
   parts: CheckParts,
@@ -135,7 +156,7 @@ export async function checkAnswer(
   options: CheckAnswerOptions = {},
 ): Promise<ExerciseResult> {
   const startMs = performance.now();
-  const { root, path, source, checks } = answer;
+  const { root, path, source } = answer;
   // `kept` holds each check's last failure, to be replayed.
   const { isQuick, stage, seed, kept, onProgress, signal } = options;
   const exercise = upToStage(answer.exercise, stage);
@@ -163,40 +184,17 @@ export async function checkAnswer(
     ...(only === undefined ? {} : { only }),
     ...(verdictOf === undefined ? {} : { verdictOf }),
   };
-  const endMs = performance.now() + timeMsMax;
-  const start: StartJudge = async (further, watch) => {
-    if (compiled.kind === "refused") return { ...emptyJudgeReport(), problems: [...compiled.problems] };
-    // All judges of an answer share its time.
-    const leftMs = Math.max(1, Math.ceil(endMs - performance.now()));
-    const task = { checks, judgement: { script: compiled.script, ...judgement, ...further } };
-    const own = await parts.judge(task, { timeMsMax: leftMs, memoryMbMax }, root, watch);
-    const withWholeLimit = (text: string): string =>
-      text.replace(`the answer ${tookLonger(leftMs)}`, `the answer ${tookLonger(timeMsMax)}`);
-    return { ...own, unfinished: own.unfinished.map(withWholeLimit) };
-  };
-  const resultsOf = (own: JudgeReport): readonly CheckResult[] =>
-    own.results.map(({ stepped: _unvalidated, ...check }) =>
-      instrumented ? withSourceLines(check, own.cases?.get(check.name), instrumented.file) : check,
-    );
-  const earlyVerdictOf = (own: JudgeReport): CheckResult | undefined => {
-    if (own.problems.length + own.unfinished.length > 0) return undefined;
-    const all = resultsOf(own);
-    // The whole run is too large to go with every report of progress.
-    const {
-      run: _run,
-      keep: _keep,
-      replay: _replay,
-      ...verdict
-    } = all.findLast(({ passed }) => !passed) ?? all.at(-1)!;
-    return verdict;
-  };
+  const start: StartJudge =
+    compiled.kind === "refused"
+      ? () => Promise.resolve({ ...emptyJudgeReport(), problems: [...compiled.problems] })
+      : judgesOf(parts, answer, { script: compiled.script, ...judgement }, { timeMsMax, memoryMbMax });
   const report =
     isLab(exercise) && (only ?? verdictOf ?? seed) === undefined
-      ? await judgeLab(start, exercise, options, earlyVerdictOf)
+      ? await judgeLab(start, exercise, options, (own) => resultsOf(own, instrumented?.file))
       : await start({}, { onProgress, signal });
   // `unfinished` lists the exceeded limits. `judged` has both lists as of the last verdict, without later errors.
   const { problems, unfinished } = report.judged ?? report;
-  const results = resultsOf(report);
+  const results = resultsOf(report, instrumented?.file);
   if (unfinished.length > 0) {
     const reportedNames = new Set(results.map(({ name }) => name));
     const interruptedCheck = exercise.checks.find(({ name }) => !reportedNames.has(name) && (only ?? name) === name);
@@ -220,6 +218,11 @@ function isUntouched({ source, stub }: AnswerToCheck): boolean {
   const text = typeof source === "string" ? source : new TextDecoder().decode(source);
   return typeof stub === "string" && withoutComments(text) === withoutComments(stub);
 }
+
+const resultsOf = ({ results, cases }: JudgeReport, file: CodeFile | undefined): readonly CheckResult[] =>
+  results.map(({ stepped: _unvalidated, ...check }) =>
+    file ? withSourceLines(check, cases?.get(check.name), file) : check,
+  );
 
 /** Adds the answer's source lines to a result's failing case and storyboard (the key steps of a failing run). */
 function withSourceLines(result: CheckResult, reportedCase: unknown, file: CodeFile): CheckResult {

@@ -3,7 +3,7 @@
  * exports one by default: `export default grading.exercise({ … })`.
  */
 import type { LabEvidence } from "../labs/evidence";
-import type { StagePart } from "../labs/judge/stage";
+import type { StagePart } from "../labs/judge/parts";
 import type { Data } from "../model/data";
 import type { SimulateOptions } from "../sim/options";
 import type { Traced } from "../trace/replay";

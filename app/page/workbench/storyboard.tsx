@@ -121,6 +121,18 @@ function FrameRow({
   );
 }
 
+/** A delay, a held request or a pause between two steps. */
+function WaitRow({ text, span }: { text: string; span: number }): JSX.Element {
+  return (
+    <tr class="story-wait">
+      <th scope="row" aria-label="meanwhile">
+        …
+      </th>
+      <td colSpan={span}>{text}</td>
+    </tr>
+  );
+}
+
 /** The up and down keys choose the previous and the next step. */
 function onKeyDown(event: KeyboardEvent): void {
   const direction = { ArrowUp: -1, ArrowDown: 1 }[event.key];
@@ -137,14 +149,7 @@ export function StoryboardTable(properties: Properties): JSX.Element {
   const { subject, columns, frames, ending } = properties.story;
   const renderRows = (rowFrames: readonly StoryFrame[]): JSX.Element[] =>
     rowFrames.flatMap((frame, index) => [
-      ...(frame.waits ?? []).map((wait) => (
-        <tr key={`${index} ${wait}`} class="story-wait">
-          <th scope="row" aria-label="meanwhile">
-            …
-          </th>
-          <td colSpan={columns.length + 1}>{wait}</td>
-        </tr>
-      )),
+      ...(frame.waits ?? []).map((text) => <WaitRow key={`${index} ${text}`} text={text} span={columns.length + 1} />),
       <FrameRow key={index} {...properties} frame={frame} previous={rowFrames[index - 1]} />,
     ]);
   const noteRow = (content: JSX.Element): JSX.Element => (

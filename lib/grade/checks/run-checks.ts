@@ -61,7 +61,7 @@ export function runChecks(exercise: Exercise, answer: Answer, options: RunOption
 }
 
 function runInOrder(exercise: Exercise, answer: Answer, options: RunOptions): readonly CheckResult[] {
-  const { drawings = "smallest", seedOffset = 0, seed } = options;
+  const { drawings = "smallest", seedOffset = 0, seed, finished } = options;
   const { exports } = exercise;
   // A mutated argument fails only the first check that sees it; this list is then emptied.
   let pureFunctionNames = exercise.pure ?? [];
@@ -74,14 +74,7 @@ function runInOrder(exercise: Exercise, answer: Answer, options: RunOptions): re
   const verdicts = selected.flatMap((check, index) => {
     if ((hasTargetFailed && hasPassed) || (!isBrief && (check.stage ?? 0) > failedStage)) return [];
     const onProgress = startProgress(check, index, selected.length, options);
-    const setting = {
-      seedOffset,
-      exports,
-      isQuick,
-      onProgress,
-      finished: options.finished,
-      ...(seed === undefined ? {} : { seed }),
-    };
+    const setting = { seedOffset, exports, isQuick, onProgress, finished, ...(seed === undefined ? {} : { seed }) };
     let isCalled = false;
     let failedLog: CallLog | undefined;
     const wrapped = withPurityChecks(answer, pureFunctionNames, {

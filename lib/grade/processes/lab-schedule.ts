@@ -2,8 +2,8 @@
  * Judges a lab with less waiting: the learner's stage comes first, and several cores share the runs. They only report
  * which runs pass. One judge then goes through the stage in order and plays the rest, so the report is that of one core.
  */
-import type { StagePart } from "../../labs/judge/stage";
-import type { CheckProgress } from "../result";
+import type { StagePart } from "../../labs/judge/parts";
+import type { CheckProgress, CheckResult } from "../result";
 import type { Outline } from "../score";
 import { coreOf } from "./messages";
 import type { CheckProgressOptions, JudgeReport, JudgeScriptOptions, StageCheckOptions } from "./messages";
@@ -20,7 +20,7 @@ export interface LabScheduleOptions {
 }
 
 /** Fewer parts than this take less time than starting more judges. */
-const minSharedParts = 100;
+const minSharedParts = 250;
 
 /** A judge for each core, which play through some stages without waiting for each other. */
 class SharedParts {
@@ -73,12 +73,23 @@ export const isLab = ({ stages, checks }: Outline): boolean =>
 const hasPassed = ({ results, problems, unfinished }: JudgeReport): boolean =>
   problems.length + unfinished.length === 0 && results.every(({ passed }) => passed);
 
-/** @param verdictOf turns the report on `firstStage` into the verdict that is shown early */
+/** A stage's verdict without its whole run, which is too large to go with every report of progress. */
+function verdictOf(results: readonly CheckResult[]): CheckResult {
+  const {
+    run: _run,
+    keep: _keep,
+    replay: _replay,
+    ...verdict
+  } = results.findLast(({ passed }) => !passed) ?? results.at(-1)!;
+  return verdict;
+}
+
+/** @param resultsOf reads a report's results, with the answer's lines */
 export async function judgeLab(
   start: StartJudge,
   { stages = [], checks }: Outline,
   options: LabScheduleOptions & StageCheckOptions & CheckProgressOptions,
-  verdictOf: (report: JudgeReport) => CheckProgress["early"],
+  resultsOf: (report: JudgeReport) => readonly CheckResult[],
 ): Promise<JudgeReport> {
   const { cores = 1, isQuick = false, kept = {}, signal } = options;
   const numbers = stages.map((_, index) => index + 1);
@@ -119,9 +130,9 @@ export async function judgeLab(
       const report = await start({ fromStage: stage, stage: turn.at(-1), finished }, { onProgress, signal });
       reports.set(stage, report);
       waiting = waiting.slice(turn.length).filter((other) => other < stage || hasPassed(report));
-      if (stage !== first || first === 1) continue;
-      early = verdictOf(report);
-      if (early) options.onProgress?.({ share: percent / 100, check, stage, early });
+      if (stage !== first || first === 1 || report.problems.length + report.unfinished.length > 0) continue;
+      early = verdictOf(resultsOf(report));
+      options.onProgress?.({ share: percent / 100, check, stage, early });
     }
   } finally {
     signal?.removeEventListener("abort", stopSharing);

@@ -2,7 +2,7 @@
  * The plain-data messages to and from the thread, process or worker that judges an answer, and the texts for exceeded
  * limits.
  */
-import type { StagePart } from "../../labs/judge/stage";
+import type { StagePart } from "../../labs/judge/parts";
 import type { Data } from "../../model/data";
 import type { CheckProgress, CheckResult, Harm } from "../result";
 

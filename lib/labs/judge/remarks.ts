@@ -6,17 +6,12 @@ import { remarksOfBoth } from "../../options/remarks";
 import { coverageOf, remarksOnRun } from "../../sim/remarks";
 import type { LabTrial } from "../scene";
 import { unguarded } from "./checked-scene";
+import type { RunRemarks } from "./parts";
 import { longFaultCountOf } from "./play";
 import type { JudgedRun } from "./play";
 
 /** An answer can make any number of remarks. */
 const maxHandlerRemarks = 3;
-
-/** One run's remarks, as plain data. `ofPass` says why its pass is empty, and is missing if it has not passed. */
-export interface RunRemarks {
-  readonly ofHandlers: readonly string[];
-  readonly ofPass?: readonly string[];
-}
 
 /** @param readsHandlers whether to read the handlers' remarks even if the run has passed */
 export function runRemarksOf(judgedRun: JudgedRun, readsHandlers: boolean): RunRemarks {

@@ -9,7 +9,7 @@ import type { LabScore, LabSystem, LabSystems, LabTrial } from "../scene";
 import { eventsMaxOf, play, scoreText, prepareRun } from "./play";
 import type { JudgedRun } from "./play";
 import { runRemarksOf, StageRemarks } from "./remarks";
-import type { RunRemarks } from "./remarks";
+import type { RunSummary, StagePart } from "./parts";
 import { briefFailure, failureWithStoryboard, passWithRun } from "./report";
 import type { LabVerdict, StoredFailure } from "./report";
 import {
@@ -79,15 +79,6 @@ export function memoiseSystems(createSystem: LabSystems): LabSystems {
     return cache.get(key)!;
   };
 }
-
-/** All that a verdict needs to know of a run that broke no rule. */
-interface RunSummary extends RunRemarks, Pick<JudgedRun, "scores" | "reachedSituation"> {}
-
-/**
- * A finished part of a stage, as plain data. Part 0 is the exhaustive search, with the text of its coverage, and the
- * runs follow in their order. A run that could not be decided is null.
- */
-export type StagePart = string | RunSummary | null;
 
 /** Handlers' remarks are read from this many first runs of each trial. */
 const runsToInspect = 3;

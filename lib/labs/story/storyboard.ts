@@ -127,13 +127,8 @@ export function storyboardOf(source: StorySource): Storyboard {
     ...(lastProgress !== undefined && { lastProgress }),
     ...(scheduleLength !== undefined && scheduleLength > 0 && { lastFaulty: scheduleLength }),
   };
-  return {
-    subject: story.subject,
-    steps: stepCount,
-    columns,
-    frames: source.withWaits(chosenFrames),
-    ...(ending && { ending }),
-  };
+  const shown = source.withWaits(chosenFrames);
+  return { subject: story.subject, steps: stepCount, columns, frames: shown, ...(ending && { ending }) };
 }
 
 /** Whether a timer fires, and is only set again. */

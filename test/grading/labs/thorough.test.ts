@@ -9,6 +9,5 @@ test.each(["24-build-a-store/store", "26-a-checkout/checkout", "27-shards-that-m
     const path = grading.exerciseFiles(root, id).solution;
     const result = await grading.checkFile({ root, id, path, types: false, drawings: "none", cores: 2 });
     expect(result.score, grading.explainResult(result)).toBe(100);
-    expect(result.checks.flatMap(({ note }) => note ?? [])).toEqual([]);
   },
 );

@@ -32,7 +32,7 @@ const look = `(async () => {
     const across = (from, to) => [from + 8, (from + to) / 2, to - 8];
     return bottom - 8 < curtainTop && across(left, right).every((x) => across(top, bottom).every((y) => one.contains(document.elementFromPoint(x, y))));
   };
-  const things = all(".figure, .is-picture, .chart, .player-output, .predict, .cell-editor").filter((one) => !one.closest(".player-room"));
+  const things = all(".figure, .is-picture, .chart, .player-output, .predict, .cell-editor").filter((one) => !one.closest(".player-room, .predict[aria-busy]"));
   const cellOf = (one) => one.closest("[data-cell]").dataset.cell;
   const nameOf = (one) => {
     const same = things.filter((other) => cellOf(other) === cellOf(one) && other.classList[0] === one.classList[0]);

@@ -7,7 +7,7 @@ import { namespacedKey } from "../../state/storage/namespaced-key";
 import { openPresentationChannel, type PresentationState } from "../../state/navigation/presenting";
 import { lazyComponent } from "../common/lazy-component";
 
-const ProblemAnswer = lazyComponent(async () => (await import("./problem-answer")).ProblemAnswer);
+const ProblemAnswer = lazyComponent(async () => (await import("../../practice/problem-answer")).ProblemAnswer);
 
 /**
  * Returns the state of the tab that is presenting, and a function that navigates that tab to a part of the lesson plan.

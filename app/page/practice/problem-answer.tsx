@@ -1,8 +1,8 @@
 /** A generated problem's answer in the presenter's notes, with the reason for each choice. Loaded lazily. */
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
-import { problemIn } from "../../../../lib/problems/link";
-import { kindOf, mark } from "../../../../lib/problems/problem";
+import { problemIn } from "../../../lib/problems/link";
+import { kindOf, mark } from "../../../lib/problems/problem";
 
 function answerTo(fragment: string): JSX.Element {
   const problem = problemIn(fragment);

@@ -72,7 +72,7 @@ test("the first player has at most five controls, Tab reaches the others, and it
   await cell.getByRole("button", { name: /^shop: / }).press("Enter");
   await chooseFromMenu(cell, "crashes");
   expect(await cell.locator(".future-first").innerText()).toBe(
-    "Now: 2 customers get their bicycle. Before: 20 customers get their bicycle.",
+    "Now: 21 of 23 customers are left waiting. Before: 3 of 23 customers are left waiting.",
   );
   await poll(async () => parseFloat(await momentOf(cell))).toBeGreaterThan(crashedAt + 20);
   await button(cell, "Undo").click();

@@ -1,8 +1,8 @@
 /** Estimated minutes for the exercises of the main path, for a programmer who is new to TypeScript. */
 const minutesByChapter: { readonly [chapter: string]: { readonly [name: string]: number } } = {
-  "01-why-distribute": { availability: 20, "two-servers": 5 },
-  "02-eight-fallacies": { "reliable-call": 75 },
-  "03-building-blocks": { "lru-cache": 25, "cache-lease": 60, "wrong-gate": 40 },
+  "01-why-distribute": { availability: 15, "two-servers": 5 },
+  "02-eight-fallacies": { "reliable-call": 25 },
+  "03-building-blocks": { "lru-cache": 25, "wrong-gate": 40 },
   "04-back-pressure": { "bounded-queue": 30, "retry-storm": 30 },
   "05-two-generals": { "idempotent-receiver": 30, "double-top-up": 40, "find-disagreement": 45 },
   "06-failure-detection": { "heartbeat-detector": 40, "false-alarms": 5 },

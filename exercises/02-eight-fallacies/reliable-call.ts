@@ -1,50 +1,77 @@
 /**
  * A reliable call.
  *
- * A till makes several sales, one after the other. Each takes bicycles out of a store. The network loses, duplicates
- * and reorders messages, and an answer may arrive after the till has given up. No machine crashes, and there are
- * always enough bicycles. Write both sides.
+ * Several tills take bicycles out of one store, over a network that loses, duplicates and reorders messages. The till
+ * is already written. Write the store's `onMessage`, following lines 3 to 6 of the chapter's summary: no sale may take
+ * its bicycles twice, and a retry must get the same reply as the first request.
  *
- * The till: `options.sales` lists how many bicycles each sale takes; there is at least one sale. For each, send a
- * `Take` with a new id: a whole number that is higher than the ids of the till's earlier sales. If no answer arrives
- * within `timeoutMs` (timer "timeout"), send the request again with the same id. Send each request at most `attempts`
- * times in all. When the answer arrives, append its `left` to `state.outcomes` and begin the next sale. When the last
- * attempt has timed out too, append null (the result is unknown) and begin the next sale.
+ * The task asks for one thing more than those lines: **remember only the latest sale of each till**. A till makes one
+ * sale at a time, and numbers its own sales 0, 1, 2, … After a few attempts it gives up and begins the next sale, so
+ * the store may never see some ids. A request for an earlier sale can still arrive after a later one. It must take no
+ * bicycles, and needs no reply.
  *
- * The store: take the bicycles of each sale once. Remember only the last sale of each till, and give every copy of its
- * request the same answer as the first one. A copy of an older request must not take bicycles again; whether and how
- * you answer it does not matter, since the till must ignore it. Two tills may use the same ids, and the name of a till
- * may be any text, such as "constructor".
- *
- * `out.setTimer("timeout", [min, max])` starts a timer: `onTimer` is called once, `min` to `max` milliseconds later
- * (the two may be equal). It replaces a running timer of the same name. `out.cancelTimer("timeout")` stops it.
+ * There are always enough bicycles. No machine crashes, so you need not save anything.
  *
  * Try it: `npx distlab check 02-eight-fallacies/reliable-call`, or the Check button on the page.
  */
-import type { Protocol, TakeMessage, TakingStore, TakingTill, TakingTillOptions } from "distlab";
+import type { Data, Out, Protocol, TakeMessage, TakingTill, TakingTillOptions } from "distlab";
 
-export function till(options: TakingTillOptions): Protocol<TakingTill, TakeMessage, "timeout"> {
-  return {
-    name: "till",
-    start(_self, _saved, out) {
-      void [options, out]; // Send `{ kind: "Take", id, bikes }` to options.store, and set the timer.
-      return { outcomes: [], memory: {} };
-    },
-    onMessage(state, message, from, out) {
-      void [state, message, from, out]; // An answer has arrived. Which sale does it belong to?
-    },
-    onTimer(state, timer, out) {
-      void [state, timer, out]; // No answer within options.timeoutMs.
-    },
-  };
-}
+/** A sale's id, and the count in its reply. */
+type Sale = { id: number; left: number };
+/** `memory` takes the place of the summary's `replies`. It is a plain object, with no entry for a new till. */
+type Store = { left: number; memory: { [till: string]: Sale } };
 
-export function store(bikes: number): Protocol<TakingStore, TakeMessage> {
+export function store(bikes: number): Protocol<Store, TakeMessage, never, Data> {
   return {
     name: "store",
     start: () => ({ left: bikes, memory: {} }),
     onMessage(state, message, from, out) {
-      void [state, message, from, out]; // Do each sale once. Answer with `{ kind: "Taken", id, left }`.
+      if (message.kind !== "Take") return;
+      const last = state.memory[from]; // a Sale, or undefined
+      // The till named `from` asks for `message.bikes` bicycles, in its sale number `message.id`.
+      // Reply with out.send(from, { kind: "Taken", id: …, left: … }).
+      void [last, out]; // Replace this line with your code.
+    },
+  };
+}
+
+/**
+ * The till, which you need not read or change. It sends each request up to `attempts` times, `timeoutMs` apart. For
+ * each sale, it notes the reply's count in `outcomes`, or null if it gives up.
+ */
+export function till(options: TakingTillOptions): Protocol<TakingTill, TakeMessage, "timeout"> {
+  const { sales, timeoutMs, attempts } = options;
+
+  function ask(state: TakingTill, out: Out<TakeMessage, "timeout">): void {
+    const id = state.outcomes.length;
+    const bikes = sales[id];
+    if (bikes === undefined) return;
+    state.memory["asked"] = Number(state.memory["asked"]) + 1;
+    out.send(options.store, { kind: "Take", id, bikes });
+    out.setTimer("timeout", [timeoutMs, timeoutMs]);
+  }
+
+  function end(state: TakingTill, outcome: number | null, out: Out<TakeMessage, "timeout">): void {
+    out.cancelTimer("timeout");
+    state.outcomes.push(outcome);
+    state.memory["asked"] = 0;
+    ask(state, out);
+  }
+
+  return {
+    name: "till",
+    start(_self, _saved, out) {
+      const state: TakingTill = { outcomes: [], memory: { asked: 0 } };
+      ask(state, out);
+      return state;
+    },
+    onMessage(state, message, _from, out) {
+      if (message.kind !== "Taken" || message.id !== state.outcomes.length) return;
+      if (state.outcomes.length < sales.length) end(state, message.left, out);
+    },
+    onTimer(state, _timer, out) {
+      if (Number(state.memory["asked"]) < attempts) ask(state, out);
+      else end(state, null, out);
     },
   };
 }

@@ -5,7 +5,30 @@
  * to an earlier sale. The store keeps only each till's last sale with its answer: a till has one open request at a
  * time, so a lower id can only be an old copy.
  */
-import type { Out, Protocol, TakeMessage, TakingStore, TakingTill, TakingTillOptions } from "distlab";
+import type { Data, Out, Protocol, TakeMessage, TakingTill, TakingTillOptions } from "distlab";
+
+/** A sale's id, and the count in its reply. */
+type Sale = { id: number; left: number };
+/** `memory` takes the place of the summary's `replies`. It is a plain object, with no entry for a new till. */
+type Store = { left: number; memory: { [till: string]: Sale } };
+
+export function store(bikes: number): Protocol<Store, TakeMessage, never, Data> {
+  return {
+    name: "store",
+    start: () => ({ left: bikes, memory: {} }),
+    onMessage(state, message, from, out) {
+      if (message.kind !== "Take") return;
+      const last = state.memory[from];
+      if (last === undefined || message.id > last.id) {
+        state.left -= message.bikes;
+        state.memory[from] = { id: message.id, left: state.left };
+        out.send(from, { kind: "Taken", id: message.id, left: state.left });
+      } else if (message.id === last.id) {
+        out.send(from, { kind: "Taken", id: last.id, left: last.left });
+      }
+    },
+  };
+}
 
 export function till(options: TakingTillOptions): Protocol<TakingTill, TakeMessage, "timeout"> {
   const { sales, timeoutMs, attempts } = options;
@@ -40,26 +63,6 @@ export function till(options: TakingTillOptions): Protocol<TakingTill, TakeMessa
     onTimer(state, _timer, out) {
       if (Number(state.memory["asked"]) < attempts) ask(state, out);
       else end(state, null, out);
-    },
-  };
-}
-
-type Sale = { id: number; left: number };
-
-export function store(bikes: number): Protocol<TakingStore, TakeMessage> {
-  return {
-    name: "store",
-    start: () => ({ left: bikes, memory: {} }),
-    onMessage(state, message, from, out) {
-      if (message.kind !== "Take") return;
-      const last = Object.hasOwn(state.memory, from) ? (state.memory[from] as Sale) : undefined;
-      if (last === undefined || message.id > last.id) {
-        state.left -= message.bikes;
-        state.memory[from] = { id: message.id, left: state.left };
-        out.send(from, { kind: "Taken", id: message.id, left: state.left });
-      } else if (message.id === last.id) {
-        out.send(from, { kind: "Taken", id: last.id, left: last.left });
-      }
     },
   };
 }

@@ -5,6 +5,7 @@ import { numberedSteps } from "../feedback/call-text";
 import { example, expectTrue } from "./kinds";
 import { exercise, Wrong } from "../exercise";
 import type { Exercise } from "../exercise";
+import type { TiedHint } from "../hints";
 
 /** One number that is to be measured. */
 export interface Measured {
@@ -35,7 +36,7 @@ export interface MeasureOptions {
   /** The values that an answer may import from `distlab`. Default: none. */
   readonly imports?: readonly string[];
   readonly numbers: readonly Measured[];
-  readonly hints: readonly string[];
+  readonly hints: readonly (string | TiedHint)[];
   /** A note shown after a pass: how the reference solution differs from other right answers. */
   readonly difference: string;
 }

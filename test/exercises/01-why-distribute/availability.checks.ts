@@ -44,9 +44,27 @@ export default grading.exercise({
   stateless: true,
   exports: ["series", "parallel", "kOfN"] satisfies (keyof AvailabilityAnswer)[],
   hints: [
-    "The probability that two independent parts both work is the product of their availabilities. When does a parallel system fail?",
-    "For `kOfN`, add the parts one at a time. For the parts added so far, keep track of the probability that exactly 0 are working, exactly 1, exactly 2, and so on.",
-    "Let `chances[up]` be that probability. A new part with availability a changes it to chances[up] · (1 − a) + chances[up − 1] · a. At the end, add up the entries from `needed` on.",
+    {
+      text: "The probability that two independent parts both work is the product of their availabilities. When does a parallel system fail?",
+      checks: ["both needed", "one is enough", "up to seven"],
+    },
+    {
+      text: "`chances[up]` is the probability that exactly `up` parts work. For which values of `up` does the system work? These cases exclude each other, so their probabilities add up.",
+      checks: ["two of three", "up to seven"],
+    },
+    "For `kOfN`, add up the entries of `chances` from index `needed` to the end. In `series`, multiply the parts. In `parallel`, multiply their downtimes, 1 − part, and subtract the result from 1.",
+    {
+      text: "A product of no numbers is 1, and a sum of no numbers is 0. Start from these values, and you need no special cases.",
+      checks: ["no parts at all"],
+    },
+    {
+      text: "Sixty parts have too many combinations to list. `chancesOf` adds one part at a time: a part with availability a changes chances[up] to chances[up] · (1 − a) + chances[up − 1] · a.",
+      checks: ["sixty parts"],
+    },
+    {
+      text: "`sort`, `pop`, `shift` and `splice` change a list. A `for … of` loop only reads it, and the order of the parts does not matter.",
+      checks: ["not changed"],
+    },
   ],
   difference:
     "The reference solution looks at each part once, which takes about n² steps. Listing every combination of sixty parts would take 2⁶⁰ steps.",

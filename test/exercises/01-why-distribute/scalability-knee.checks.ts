@@ -66,9 +66,23 @@ function aroundKnee(knee: number, answer: grading.Answer): string[] {
 export default grading.measure({
   imports: ["scalability", "scalabilityPeak"],
   hints: [
-    "The law gives throughput relative to one machine, so divide each figure by the first. Then try a pair of parameters and compare the curve with the points.",
-    "(n / C(n) − 1) / (n − 1) = contention + coherence · n. Plotted against n, that is a straight line. Its height at n = 0 is the contention, and its slope is the coherence.",
+    {
+      text: "The law gives throughput relative to one machine, so divide each figure by the first. Then try a pair of parameters and compare the curve with the points.",
+      checks: ["contention:"],
+    },
+    {
+      text: "(n / C(n) − 1) / (n − 1) = contention + coherence · n. Plotted against n, that is a straight line. Its height at n = 0 is the contention, and its slope is the coherence.",
+      checks: ["contention:", "coherence:"],
+    },
     "Try all pairs with contention from 0 to 0.1 and coherence from 0 to 0.005, and keep the pair with the smallest sum of squared errors. `scalabilityPeak` then gives the peak, and the differences C(n) − C(n − 1) give the knee.",
+    {
+      text: "Put your two parameters into C(n), and try n far beyond 16. The peak is the n with the largest result.",
+      checks: ["peak:"],
+    },
+    {
+      text: "Machine n adds C(n) − C(n − 1), and the first machine adds 1. Find the last n that adds at least 0.5.",
+      checks: ["knee:"],
+    },
   ],
   difference:
     "The reference solution fits a straight line. Trying many pairs of parameters, or fitting the curve itself, gives nearly the same numbers. Nobody measured the peak: the figures for up to sixteen machines were enough to predict it.",

@@ -295,7 +295,34 @@ export default grading.exercise({
   hints: [
     'For each program, read what "broken" means. In which order must messages arrive for that to happen? No message needs to be lost.',
     "Messages are counted from 1 for each pair of sender and receiver. An answer can be delivered only after its request.",
-    "`reliable`: both of the till's requests arrive. `latency`: request, answer, request, answer. `topology`: first the timer fires, then the till's request and the message with the count arrive.",
+    {
+      text: "`reliable`: both of the till's requests arrive. `latency`: request, answer, request, answer. `topology`: first the timer fires, then the till's request and the message with the count arrive.",
+      checks: ["is reliable", "latency is", "topology"],
+    },
+    {
+      text: '`bandwidth`: the queue gets shorter only when the timer "work" fires, and you decide whether it does.',
+      checks: ["bandwidth"],
+    },
+    {
+      text: "`secure`: the store does not check who has greeted it. Whose message must arrive before Mallory's?",
+      checks: ["is secure"],
+    },
+    {
+      text: "`administrator`: the two settings need not reach the till and the store in the same order.",
+      checks: ["administrator"],
+    },
+    {
+      text: "`cost`: each answer causes a new question. The second question and its answer have `nth: 2`.",
+      checks: ["transport cost"],
+    },
+    {
+      text: "`homogeneous`: the unit depends on whether the upgrade or the question comes first. The answer must also reach the till.",
+      checks: ["homogeneous"],
+    },
+    {
+      text: "End each list as soon as its program is broken. Messages that play no part can stay on their way.",
+      checks: ["one move too many"],
+    },
   ],
   difference:
     "The reference solution needs 26 moves for all eight, which is the minimum. The correct versions show the remedies: remember request ids, let the store decide, send only when there is room, authenticate the sender, forward requests, number the versions, notify instead of polling, and read the unit.",

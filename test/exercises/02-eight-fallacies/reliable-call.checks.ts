@@ -1,32 +1,15 @@
 /** Judges `02-eight-fallacies/reliable-call`: sales are powers of ten, so that the count shows which were taken. */
 import { always, drop, grading, simulate, sometimes } from "distlab";
-import type { AnyProtocol, Data, Property, Random, SimulateOptions, TakingStore, TakingTill, World } from "distlab";
+import type { Data, Property, Random, SimulateOptions, TakingStore, TakingTill, World } from "distlab";
+import { reliableCallStories, shopOf } from "../reliable-call-stories";
+import type { Patience } from "../reliable-call-stories";
 
 /** As many as both tills sell: in the end none is left, and 0 is an answer like any other. */
 const stock = 1111;
 const salesOf: { readonly [till: string]: readonly number[] } = { ann: [1, 10], ben: [100, 1000] };
 const both = ["ann", "ben"];
 
-interface Patience {
-  readonly timeoutMs: number;
-  readonly attempts: number;
-}
-
-/** @param sales the tills that take part, and what they sell */
-function shop(
-  answer: grading.Answer,
-  { timeoutMs, attempts }: Patience,
-  sales: { readonly [till: string]: readonly number[] } = salesOf,
-): { readonly [node: string]: AnyProtocol } {
-  const tills = Object.entries(sales).map(([name, list]) => {
-    const options = { store: "store", sales: [...list], timeoutMs, attempts };
-    const view = (state: Data) => ({ fields: { outcomes: (state as TakingTill).outcomes } });
-    return [name, grading.protocolFrom(answer, "till", [options], { name: "till", view })] as const;
-  });
-  const view = (state: Data) => ({ fields: { left: (state as TakingStore).left } });
-  const store = grading.protocolFrom(answer, "store", [stock], { name: "store", view });
-  return { ...Object.fromEntries(tills), store };
-}
+const shop = (answer: grading.Answer, patience: Patience, sales = salesOf) => shopOf(answer, patience, sales, stock);
 
 type Seen = Pick<World, "state">;
 
@@ -40,7 +23,10 @@ const takenOnce: Property = always("no sale is done twice", (world) => {
   const twice = Object.values(salesOf)
     .flat()
     .find((bikes) => times(leftOf(world), bikes) > 1);
-  return twice === undefined || `the sale of ${twice} was done ${times(leftOf(world), twice)} times`;
+  return (
+    twice === undefined ||
+    `the sale of ${grading.counted(twice, "bicycle")} was done ${times(leftOf(world), twice)} times`
+  );
 });
 
 const truthful: Property = always("a till notes the answer to the right sale", (world) => {
@@ -50,13 +36,21 @@ const truthful: Property = always("a till notes the answer to the right sale", (
       if (outcome === null) continue;
       const without = times(outcome, sales[index]!) === 0;
       if (without)
-        return `${till} notes "${outcome} left" for its sale of ${sales[index]}, but these bicycles are still among them`;
+        return `${till} has sold ${grading.counted(sales[index]!, "bicycle")}, but accepts a reply whose count does not include that sale (${outcome} of ${stock} left)`;
       const later = sales.slice(index + 1).find((bikes) => times(outcome, bikes) > 0);
       if (later !== undefined)
-        return `${till} notes "${outcome} left" for its sale of ${sales[index]}, but that is the answer to its later sale of ${later}`;
+        return `${till} has sold ${grading.counted(sales[index]!, "bicycle")}, but accepts a reply whose count includes a later sale (${outcome} of ${stock} left)`;
     }
   }
   return true;
+});
+
+const remembersLittle: Property = always("the store's memory does not grow with each sale", (world) => {
+  const { length } = JSON.stringify(world.state("store"));
+  const sales = grading.counted(stock - leftOf(world), "sale");
+  return (
+    length <= 250 || `after ${sales} of one till, the store's state has grown to ${length} characters; the limit is 250`
+  );
 });
 
 const ended = (world: Seen, tills: readonly string[]): boolean =>
@@ -99,7 +93,7 @@ function requestsOf(random: Random): Request[] {
     const copied = requests[random.index(requests.length)];
     if (copied !== undefined && random.chance(0.4)) requests.push(copied);
     else {
-      const till = random.pick(["ann", "ben", "ann1", "constructor", "toString", "1"]);
+      const till = random.pick(["ann", "ben", "ann1", "cleo", "dan", "1"]);
       const before = requests.findLast(([name]) => name === till)?.[1] ?? random.pick([0, 0, 9]);
       const last = Math.max(before, ...requests.filter(([name]) => name === till).map(([, id]) => id));
       requests.push([till, last + random.pick([1, 1, 2, 90]), random.pick([1, 1, 2, 10])]);
@@ -127,11 +121,49 @@ export default grading.exercise({
   stateless: true,
   exports: ["till", "store"],
   hints: [
-    "Which id does the till use when it sends a request again? And how does it know which sale an answer belongs to?",
-    "The number of outcomes so far can serve as the id: it grows when a sale ends, and not before.",
-    "Store: keep `memory[from] = { id, left }`. A request with a higher id is new, one with the same id gets the same answer, and one with a lower id is an old copy. Till: count the attempts, from 0 for each sale.",
-    "Use `Object.hasOwn(memory, from)` to check whether a till is known. The till ignores any answer whose id does not match the current sale, and `left: 0` is an answer like any other.",
+    {
+      text: "How can the store tell a retry from a new sale? It must remember the id when it takes the bicycles, and take none when that till sends the same id again.",
+      checks: ["a repeated request"],
+    },
+    {
+      text: "Compare the request's id with the latest id of its till: it can be higher (by any amount), equal or lower. Only one of the three is a new sale. Every new sale, and nothing else, must change the count and the memory.",
+      checks: ["any sequence", "on a bad network", "one lost and one"],
+    },
+    "Keep `state.memory[from] = { id, left }`. If there is no entry, or the request's id is higher, take the bicycles and replace the entry. Then reply with the entry, unless the request's id is lower.",
+    {
+      text: "The given till keeps a sale's id for every retry, counts the attempts of each sale, and ignores a reply with another id. If you have changed it, compare it with the original. It needs a reply with the id of its request.",
+      checks: ["on a bad network", "without answers", "a late answer"],
+    },
+    {
+      text: "A till without an entry in `memory` is making a new sale. Subtract `message.bikes` from `state.left`, and reply.",
+      checks: ["a repeated request"],
+      when: /after one sale|of undefined/,
+    },
+    {
+      text: "Each till numbers its own sales, so the same id from another till is a new sale. Keep an entry for every till, under its name, `from`.",
+      checks: ["a repeated request"],
+      when: /request 1 of ben.*got 1110|300 tills/,
+    },
+    {
+      text: "A sale can take more than one bicycle: `message.bikes` says how many.",
+      checks: ["a repeated request"],
+      when: /request 1 of ben.*got 1109/,
+    },
+    {
+      text: "A till retries because it has no reply, so the store must reply again, with the request's id. Send the count from just after that sale: other tills may have changed `state.left` since.",
+      checks: ["a repeated request"],
+      when: /the answer to a repeated/,
+    },
+    {
+      text: "Every new sale needs exactly one reply, with its id and the count after the sale. A till's first id is 0, which is not the same as having no entry, and its next sale has a higher id.",
+      checks: ["perfect network"],
+    },
+    {
+      text: "A till that has begun a new sale no longer waits for its earlier replies. Keep one entry for each till and replace it; a lower id then shows that a request is old.",
+      checks: ["only the last sale"],
+    },
   ],
+  harm: { stories: reliableCallStories },
   difference:
     "The reference solution does not answer old copies. If a till had several requests open at once, it would have to tell the store which answers it has received, so that the store may forget them.",
   checks: [
@@ -162,7 +194,7 @@ export default grading.exercise({
     grading.seeds({
       name: "on a perfect network, each sale takes one request and one answer",
       points: 1,
-      hint: "What does the task ask a till to send, and to note, for each sale? Compare that with the run.",
+      hint: "Follow each request through the run. What does the store take, and what does it reply?",
       seeds: 5,
       simulate: (answer) => ({
         ...storm(answer, { timeoutMs: 100, attempts: 5 }, { network: { latencyMs: 20 } }),
@@ -170,24 +202,6 @@ export default grading.exercise({
           allOutcomes(run).filter((outcome) => outcome !== null).length < 4
             ? `the outcomes of ann's and ben's sales are ${JSON.stringify(allOutcomes(run))}; expected four numbers`
             : grading.messageBudget(8)(run),
-      }),
-    }),
-    grading.seeds({
-      name: "on a bad network, each sale is done once and gets its answer",
-      points: 2,
-      hint: "Follow one sale through the run. What should the store do with each request, and what should the till note for each answer?",
-      seeds: 60,
-      simulate: (answer) => ({
-        ...storm(
-          answer,
-          { timeoutMs: 100, attempts: 60 },
-          {
-            network: { latencyMs: [10, 150], loss: 0.2, duplication: 0.2 },
-          },
-        ),
-        check: (run) =>
-          (allOutcomes(run).length === 4 && !allOutcomes(run).includes(null)) ||
-          `after 30 seconds the outcomes of four sales are ${JSON.stringify(allOutcomes(run))}`,
       }),
     }),
     grading.generated({
@@ -211,10 +225,28 @@ export default grading.exercise({
       describe: ([requests]) =>
         `${stock} bicycles; ${requests.map(([till, id, bikes]) => `${till} takes ${bikes} with id ${id}`).join(", ")}`,
     }),
+    grading.seeds({
+      name: "on a bad network, each sale is done once and gets its answer",
+      points: 2,
+      hint: "Follow one sale through the run. What should the store do with each request, and what should the till note for each answer?",
+      seeds: 60,
+      simulate: (answer) => ({
+        ...storm(
+          answer,
+          { timeoutMs: 100, attempts: 60 },
+          {
+            network: { latencyMs: [10, 150], loss: 0.2, duplication: 0.2 },
+          },
+        ),
+        check: (run) =>
+          (allOutcomes(run).length === 4 && !allOutcomes(run).includes(null)) ||
+          `after 30 seconds the outcomes of four sales are ${JSON.stringify(allOutcomes(run))}`,
+      }),
+    }),
     grading.example({
       name: "without answers, the till makes all attempts, waits, and goes on",
       points: 2,
-      hint: "When does a sale end, after how many requests, and with which outcome? Compare the task's rules with the run.",
+      hint: "When does each sale in the run end, after how many requests, and with which outcome?",
       run(answer) {
         const protocol = shop(answer, { timeoutMs: 100, attempts: 3 });
         const run = grading.simulation({ protocol, network: { loss: 1 }, untilMs: 30_000 });
@@ -247,11 +279,9 @@ export default grading.exercise({
           untilMs: 620,
         });
         const requests = slow.trace.events.filter((event) => event.kind === "send" && event.node === "ann");
-        grading.expectEqual(
-          [requests.length, outcomesOf(seen(slow), "ann")],
-          [6, [null, null]],
-          "the number of requests and the outcomes after 620 ms, for two sales with three attempts of 100 ms each, when every answer takes 350 ms",
-        );
+        const when = "after 620 ms, for two sales with three attempts of 100 ms each, when every answer takes 350 ms";
+        grading.expectEqual(requests.length, 6, `the number of requests ${when}`);
+        grading.expectEqual(outcomesOf(seen(slow), "ann"), [null, null], `the outcomes ${when}`);
       },
     }),
     grading.seeds({
@@ -261,8 +291,12 @@ export default grading.exercise({
       seeds: 60,
       simulate: (answer) => ({
         ...storm(answer, { timeoutMs: 100, attempts: 2 }, { network: { latencyMs: [10, 400], duplication: 0.2 } }),
-        check: (run) =>
-          ended(seen(run), both) || `four sales have ended with these outcomes: ${JSON.stringify(allOutcomes(run))}`,
+        check(run) {
+          if (leftOf(seen(run)) === stock) return "every request has arrived, but the store has taken no bicycle";
+          return (
+            ended(seen(run), both) || `four sales have ended with these outcomes: ${JSON.stringify(allOutcomes(run))}`
+          );
+        },
       }),
     }),
     grading.exhaustive({
@@ -271,7 +305,14 @@ export default grading.exercise({
       hint: "Look at the last message that arrives. Which sale does it belong to, and how does its receiver treat it?",
       explore: (answer) => ({
         protocol: shop(answer, { timeoutMs: 100, attempts: 2 }, { ann: salesOf["ann"]! }),
-        properties: [takenOnce, truthful, sometimes("every sale ends", (world) => ended(world, ["ann"]))],
+        properties: [
+          takenOnce,
+          truthful,
+          sometimes(
+            "every sale gets its answer",
+            (world) => ended(world, ["ann"]) && !outcomesOf(world, "ann").includes(null),
+          ),
+        ],
         time: "asynchronous",
         firings: 2,
         faults: { drops: 1, duplicates: 1 },
@@ -289,7 +330,7 @@ export default grading.exercise({
           untilMs: 30_000,
           seed,
         }),
-        properties: [grading.memoryBudget(250, ["store"])],
+        properties: [remembersLittle],
         check: (run) => leftOf(seen(run)) === stock - 60 || `after 60 sales ${leftOf(seen(run))} of ${stock} are left`,
       }),
     }),

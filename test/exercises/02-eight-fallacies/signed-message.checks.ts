@@ -129,10 +129,39 @@ export default grading.exercise({
   pure: ["seal", "open"],
   imports: ["hmacSha256"],
   hints: [
-    "Which parts of a message does the receiver act on? An attacker can change every part that the code does not cover.",
-    "The parts are joined into one text. Can two different messages give the same text? `JSON.stringify` of a list keeps the parts apart.",
-    "`open`: recompute the code for the incoming message and compare it, in full, with the message's `code` field. Check that `to` is `self`, then that the number is higher than `last[from]`, if there is one. Store the number only if all three hold.",
+    {
+      text: "Which parts of a message does the receiver act on? An attacker can change every part that the code does not cover.",
+      checks: ["changed on the way"],
+    },
+    {
+      text: "The parts are joined into one text. Can two different messages give the same text? `JSON.stringify` of a list keeps the parts apart.",
+      checks: ["different codes"],
+    },
+    {
+      text: "`open`: recompute the code for the incoming message and compare it, in full, with the message's `code` field. Check that `to` is `self`, then that the number is higher than `last[from]`, if there is one. Store the number only if all three hold.",
+      checks: ["sealed with the key", "any order"],
+    },
     "Compute the code from `JSON.stringify([from, to, number, body])`, without a second argument. Use `Object.hasOwn(last, from)` to check whether a sender is known, since its last number may be 0.",
+    {
+      text: "The code must depend on the key, and `open` must compare all of it. An empty or shortened code is wrong too.",
+      checks: ["without the key"],
+    },
+    {
+      text: "A copy has a correct code, so only its number gives it away. Compare it with the last number of that sender, which may be 0.",
+      checks: ["repeated and older"],
+    },
+    {
+      text: "A correct code shows that nobody has changed `to`. It does not show that `to` is this node.",
+      checks: ["another node"],
+    },
+    {
+      text: "An attacker can put any number into a forged message. Store a number only after the message has passed every test.",
+      checks: ["changes no number"],
+    },
+    {
+      text: "A body can contain lists and objects. Print the text from which you compute the code: is every nested value in it?",
+      checks: ["anywhere in the body"],
+    },
   ],
   difference:
     "The reference solution compares codes with ===, which may stop at the first wrong character. The time it takes then shows an attacker how much of a guess is right. Real programs compare in constant time (`crypto.timingSafeEqual`).",

@@ -166,10 +166,31 @@ export default grading.exercise({
   stateless: true,
   exports: ["receive", "evict"],
   hints: [
-    "Besides the entries, remember the current lease for each key, if there is one. When does it change?",
-    "A `Miss` creates a lease. A `Fill` with this lease ends it, and so does a `Delete`. Answer a `Get` with `Miss` if there is neither an entry nor a lease, and with `Wait` if there is only a lease.",
-    "A reader may return after any length of time. If another reader has been given the same number in the meantime, the old lease seems valid again. Use one counter in `memory` that only grows, and that no deletion or eviction resets.",
+    {
+      text: "Besides the entries, remember the current lease for each key, if there is one. When does it change?",
+      checks: ["a reader that misses"],
+    },
+    {
+      text: "A `Miss` creates a lease. A `Fill` with this lease ends it, and so does a `Delete`. Answer a `Get` with `Miss` if there is neither an entry nor a lease, and with `Wait` if there is only a lease.",
+      checks: ["only one reader", "also ends the lease", "any sequence", "all readers"],
+    },
+    {
+      text: "A reader may return after any length of time. If another reader has been given the same number in the meantime, the old lease seems valid again. Use one counter in `memory` that only grows, and that no deletion or eviction resets.",
+      checks: ["after an eviction", "no run serves", "a late fill"],
+    },
     "Keep a separate record in `memory` that maps each key to its lease, and use `Object.hasOwn` to check whether a key has one. A `Delete` ends the lease even if there is no entry, and a `Fill` with a different lease number changes nothing.",
+    {
+      text: "The writer waits for a reply to every `Delete`, even if the cache had no entry to remove.",
+      checks: ["removes the entry"],
+    },
+    {
+      text: "A `Fill` whose lease is not the current one must leave both the entry and the current lease as they are.",
+      checks: ["a late fill"],
+    },
+    {
+      text: "Each key needs its own lease. A message about one key must not end or replace the lease of another.",
+      checks: ["keys do not"],
+    },
   ],
   difference:
     "The reference solution has one counter for all keys, so that it can forget a key without repeating a number. Memcached at Facebook grants a lease for a key at most once in ten seconds, which also helps when the holder crashes.",

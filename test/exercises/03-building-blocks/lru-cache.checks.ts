@@ -58,9 +58,29 @@ export default grading.exercise({
   stateless: true,
   exports: ["createCache"],
   hints: [
-    "You need to find an entry by its key, and also the least recently used entry. Which built-in data structure keeps its keys in order?",
-    "A Map keeps its keys in the order in which they were first set. Setting an existing key does not move it. What if you delete it first?",
+    {
+      text: "You need to find an entry by its key, and also the least recently used entry. Which built-in data structure keeps its keys in order?",
+      checks: ["a full cache"],
+    },
+    {
+      text: "A Map keeps its keys in the order in which they were first set. Setting an existing key does not move it. What if you delete it first?",
+      checks: ["get makes", "setting a key again", "any sequence"],
+    },
     "`get`: delete the key and set it again. `set`: delete it and set it; if there are now too many, delete the first of `entries.keys()`.",
+    { text: "Create the entries inside `createCache`, so that each cache gets its own.", checks: ["two caches"] },
+    {
+      text: '0, "" and false are values too. Ask whether the key is there, not whether its value is truthy.',
+      checks: ["values that were set"],
+    },
+    { text: "`has` must leave the order alone, so it cannot call your `get`.", checks: ["has does not"] },
+    {
+      text: "`remove` must take the key out of everything that you keep, including any order or count, and return whether it was there.",
+      checks: ["remove makes"],
+    },
+    {
+      text: 'A plain object lists keys such as "10" in numeric order, whenever they were added. A Map does not.',
+      checks: ["look like numbers"],
+    },
   ],
   difference:
     "The reference solution uses a Map, which keeps an order. In a language without such a map, use a hash table whose entries also form a doubly linked list.",

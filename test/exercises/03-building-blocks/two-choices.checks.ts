@@ -132,9 +132,20 @@ export default grading.exercise({
   stateless: true,
   exports: ["createBalancer"],
   hints: [
-    "`Math.floor(random() * n)` draws one of n. How can you draw a second one that differs from the first?",
-    "Draw again until it differs. Or draw from n − 1 numbers, and add 1 to the result unless it is less than the first number.",
+    {
+      text: "`Math.floor(random() * n)` draws one of n. How can you draw a second one that differs from the first?",
+      checks: ["of two servers"],
+    },
+    {
+      text: "Draw again until it differs. Or draw from n − 1 numbers, and add 1 to the result unless it is less than the first number.",
+      checks: ["every pair", "most loaded"],
+    },
     "Draw `second = Math.floor(random() * (n - 1))`, and add 1 if it is not below `first`. Compare the two loads. If they are equal, keep the first: it was drawn at random anyway.",
+    { text: "With one server, there is no second one to draw. Handle that case first.", checks: ["a single server"] },
+    {
+      text: "Every server must be equally likely to be drawn, and a tie must not favour the lower or the higher number.",
+      checks: ["equal shares"],
+    },
   ],
   difference:
     "The reference solution never draws the same server twice. Drawing twice from all servers, as `randomChoices` in the library does, is a little worse with few servers and equally good with many.",

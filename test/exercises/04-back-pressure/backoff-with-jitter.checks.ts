@@ -66,9 +66,27 @@ export default grading.exercise({
   stateless: true,
   exports: ["nextWait"],
   hints: [
-    "Compute the limit first, then draw: `random() * limit` makes all times from 0 to the limit equally likely.",
-    "After n failures, the limit is baseMs · 2ⁿ⁻¹, but at most capMs. Use `2 ** (n - 1)`, because a bit shift (`<<`) gives the wrong result for shifts of 31 or more.",
+    {
+      text: "Compute the limit first, then draw: `random() * limit` makes all times from 0 to the limit equally likely.",
+      checks: ["first failure", "a hundred clients"],
+    },
+    {
+      text: "After n failures, the limit is baseMs · 2ⁿ⁻¹, but at most capMs. Use `2 ** (n - 1)`, because a bit shift (`<<`) gives the wrong result for shifts of 31 or more.",
+      checks: ["limit doubles", "thousands"],
+    },
     "`if (failures >= attemptsMax) return null; return retryAfterMs + random() * Math.min(capMs, baseMs * 2 ** (failures - 1));`",
+    {
+      text: "Apply the cap to the limit before you draw. If you cap the drawn wait instead, most clients wait for exactly `capMs`.",
+      checks: ["exceeds the cap"],
+    },
+    {
+      text: "Each failure has used one attempt, so none is left once `failures` reaches `attemptsMax`.",
+      checks: ["gives up"],
+    },
+    {
+      text: "The server's `retryAfterMs` is the shortest wait, and the cap does not apply to it. Add the random wait to it.",
+      checks: ["server asks"],
+    },
   ],
   difference:
     "The reference solution draws each wait independently. Decorrelated jitter draws from the base to three times the last wait, and needs a quarter more attempts in the chapter's model. What matters is that clients do not retry together.",

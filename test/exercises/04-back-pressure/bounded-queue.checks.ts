@@ -186,9 +186,27 @@ export default grading.exercise({
   stateless: true,
   exports: ["receive"],
   hints: [
-    "When an upload arrives, is the worker idle? If not, is there a free place in the queue? When a job is done, who must be told, and is another job waiting?",
-    "An upload that finds the worker idle goes straight to it and needs no place. Only jobs that wait need one.",
+    {
+      text: "When an upload arrives, is the worker idle? If not, is there a free place in the queue? When a job is done, who must be told, and is another job waiting?",
+      checks: ["idle worker", "any sequence", "two busy apps"],
+    },
+    {
+      text: "An upload that finds the worker idle goes straight to it and needs no place. Only jobs that wait need one.",
+      checks: ["finds no place"],
+    },
     "Keep each job together with its app in `waiting`. After accepting an upload or receiving `done`, check whether the worker is idle and any jobs are waiting. If so, move the first job to `state.atWork` and send it.",
+    {
+      text: "When the worker is done, tell the app of that job, and give the worker the job that has waited longest. `push` and `shift` keep this order.",
+      checks: ["in the order"],
+    },
+    {
+      text: "A refused job must not enter `waiting`, and a job leaves `waiting` when it goes to the worker. If none waits after a `done`, the worker is idle again.",
+      checks: ["refused jobs"],
+    },
+    {
+      text: "Once an app has its answer, the queue needs nothing more about that job. `waiting` and `atWork` are enough.",
+      checks: ["does not grow"],
+    },
   ],
   difference:
     "The reference solution keeps the jobs in a list. With thousands of places, a ring buffer of fixed length is better: it never moves its entries, and it cannot grow by mistake.",

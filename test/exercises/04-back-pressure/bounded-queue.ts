@@ -7,7 +7,7 @@
  * may be 0.
  *
  * Answer every upload exactly once: with `full`, at once, if there is no place for the job, or with `done` when the
- * worker has finished it. Never give a refused job to the worker.
+ * worker has finished it. Never give a refused job to the worker. These jobs have no deadlines.
  *
  * Messages may overtake each other. None is lost or duplicated, and no machine crashes. The queue runs for years, so
  * its state must not grow with the number of finished jobs. The number of a video may be 0, and every answer to an app
@@ -18,6 +18,9 @@
 import type { BoundedQueueAnswer } from "distlab";
 
 export const receive: BoundedQueueAnswer["receive"] = (state, message, from, options, out) => {
-  // state.waiting and state.atWork are yours to use; out.send(options.worker, { kind: "work", video }).
+  // state.waiting: a list of jobs, each { video, app }. It is empty at first.
+  // state.atWork: the job that the worker has, or null.
+  // message: { kind: "upload", video } from an app, or { kind: "done", video } from the worker.
+  // Send with out.send(to, { kind, video }), where kind is "work", "full" or "done".
   void [state, message, from, options, out]; // Replace this line with your code.
 };

@@ -109,9 +109,27 @@ export default grading.exercise({
   kind: "write",
   exports: ["createBreaker"],
   hints: [
-    "For each of the three states, decide what `ask` returns and which reports count. In the half-open state, only one call's report counts: which?",
-    "The ticket must show whether its call began before or after the breaker last changed its state. A number that grows with each call is enough.",
+    {
+      text: "For each of the three states, decide what `ask` returns and which reports count. In the half-open state, only one call's report counts: which?",
+      checks: ["while calls succeed", "exactly one trial", "any sequence"],
+    },
+    {
+      text: "The ticket must show whether its call began before or after the breaker last changed its state. A number that grows with each call is enough.",
+      checks: ["from before the breaker"],
+    },
     "When the state changes, and when a new trial begins, remember the number of the next ticket. Ignore every report with a lower ticket.",
+    {
+      text: "Count the failures in a row. The breaker opens as soon as the count reaches the limit, and both a success and a successful trial set it back to 0.",
+      checks: ["after three failures", "a success resets", "a successful trial"],
+    },
+    {
+      text: "One failed trial is enough to open the breaker again. The new rest begins when that failure is reported.",
+      checks: ["a failed trial"],
+    },
+    {
+      text: "Remember when the trial began, so that `ask` can replace one that has taken too long. From then on, only the new trial's report counts.",
+      checks: ["without a result"],
+    },
   ],
   difference:
     "The reference solution counts failures in a row. Real breakers often look at the share of failures within a period, so that they also notice a service that fails every other time.",

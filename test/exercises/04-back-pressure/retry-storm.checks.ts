@@ -75,9 +75,23 @@ export default grading.exercise({
   kind: "break",
   exports: ["schedule"],
   hints: [
-    "An answer is too late if Ann has sent a newer attempt before it arrives. How many attempts must she send before three answers are too late?",
-    "The server does nothing at first. Which requests are in its queue when it begins to work? Let them arrive *before* its timer fires.",
+    {
+      text: "An answer is too late if Ann has sent a newer attempt before it arrives. How many attempts must she send before three answers are too late?",
+      checks: ["three answers"],
+    },
+    {
+      text: "The server does nothing at first. Which requests are in its queue when it begins to work? Let them arrive *before* its timer fires.",
+      checks: ["three answers"],
+    },
     "Ann's timer fires three times. Her first three requests arrive. Then, three times: the server's timer fires, and its answer arrives.",
+    {
+      text: 'A message can arrive only after it was sent, and only once: the next one has the next `nth`. The timer "work" can fire only while a request is in the queue.',
+      checks: ["every move"],
+    },
+    {
+      text: "Ann's fourth request need not arrive, and the list can end with the third late answer.",
+      checks: ["at most"],
+    },
   ],
   difference:
     "The reference solution needs 12 moves, which is the minimum. The server worked as fast as ever, but only on old attempts. Its queue held three requests; in the chapter's shop it held eleven thousand.",

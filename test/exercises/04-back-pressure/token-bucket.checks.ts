@@ -36,9 +36,25 @@ export default grading.exercise({
   stateless: true,
   exports: ["createBucket"],
   hints: [
-    "No timer is needed. When a request comes, compute how many tokens have arrived since the last one.",
-    "Remember two numbers: how many tokens there were, and at what time. The number of tokens need not be whole.",
+    {
+      text: "No timer is needed. When a request comes, compute how many tokens have arrived since the last one.",
+      checks: ["given rate", "two bursts"],
+    },
+    {
+      text: "Remember two numbers: how many tokens there were, and at what time. The number of tokens need not be whole.",
+      checks: ["parts of a token", "any sequence"],
+    },
     "At each request: tokens = min(capacity, tokens + (atMs − last) · perSecond / 1000), and last = atMs. If there is at least 1 token, take it. If not, the wait is (1 − tokens) / perSecond · 1000.",
+    { text: "The bucket starts full, and a request needs one whole token.", checks: ["a full bucket"] },
+    {
+      text: "Limit the tokens to `capacity` after you add the new ones, and before you take one.",
+      checks: ["long pause"],
+    },
+    {
+      text: "The wait is only for the missing part of a token. The rate is per second, but the wait is in milliseconds.",
+      checks: ["is told when"],
+    },
+    { text: "Declare the bucket's variables inside the function that creates it.", checks: ["two buckets"] },
   ],
   difference:
     "The reference solution keeps two numbers for each bucket. One number is enough: the time at which the bucket will be full again. Servers that limit millions of addresses do this (GCRA).",

@@ -33,9 +33,8 @@ test("every release has solutions, and Raft's figure 8 is among those that are p
   expect(played.map(({ id }) => id)).toContain("15-raft-log/figure-eight");
 });
 
-/** Two solutions were wrong for a sender called `constructor`, and one log's polls fell behind. Each fails only that check. */
+/** One solution was wrong for a sender called `constructor`, and one log's polls fell behind. Each fails only that check. */
 const mistakes: { readonly [solution: string]: readonly string[] } = {
-  "2026-11-21 02-eight-fallacies/reliable-call": ["the store handles any sequence of requests and copies correctly"],
   "2026-11-21 02-eight-fallacies/signed-message": ["the right messages are accepted in any order of arrival"],
   "2026-12-28 25-four-challenges/log": ["an operation takes few and short messages, however long the log is"],
 };

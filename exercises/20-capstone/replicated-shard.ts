@@ -6,14 +6,14 @@
  * transfer `transaction` will change the balance by `amount`, which is negative if it takes money. You do not need
  * `home`.
  *
- * - `lock(account, wanted)`: if another transfer has locked the account, return that lock, whatever the balance is. If
- *   the balance would fall below 0, return `"too little"`. Otherwise lock the account and return `"granted"`, even if
- *   this transfer has already locked it (it always asks for the same amount).
- * - `decide(recorded, proposed)`: return how a transfer ends. `recorded` is what was decided before, or `null`. Several
- *   tellers may propose an outcome, and all must get the same one.
- * - `finish(account, transaction, outcome)`: this transfer has ended. Unlock the account, and change the balance if the
- *   outcome is `"commit"`. If the account is free or locked by another transfer, change nothing: the command may have
- *   come twice.
+ * A transfer must change an account at most once, and only after a commit. No balance may fall below 0, and any command
+ * may come twice. Follow lines 5 to 7 of the chapter's summary, where `amount` is called the change. Leave out the note
+ * of finished transfers: this bank never starts a transfer again under the same id.
+ *
+ * - `lock(account, wanted)` returns `"granted"`, `"too little"`, or the lock of another transfer.
+ * - `decide(recorded, proposed)` returns how a transfer ends, `"commit"` or `"abort"`. `recorded` is what was decided
+ *   before, or `null`.
+ * - `finish(account, transaction, outcome)` tells the account how this transfer has ended.
  *
  * Change `account` in place. Use only the arguments. With a clock or random numbers, the servers would not agree.
  *

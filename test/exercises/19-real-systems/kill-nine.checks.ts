@@ -65,9 +65,18 @@ function oneWrite(lost: number): string[] {
 export default grading.measure({
   hints: [
     { text: "A leader sends AppendEntries: look for the first one after the kill.", checks: ["leaderMs"] },
-    { text: "The servers notice nothing when A is killed. When a timer fires, that is the first sign that a server has noticed the silence.", checks: ["silenceMs"] },
-    { text: "The write that was under way is c1's. The line in which c1 asked for it comes before the kill.", checks: ["writeMs"] },
-    { text: "A write is lost only if it was acknowledged, is gone, and was not replaced by a later write to the same key.", checks: ["lost:"] },
+    {
+      text: "The servers notice nothing when A is killed. When a timer fires, that is the first sign that a server has noticed the silence.",
+      checks: ["silenceMs"],
+    },
+    {
+      text: "The write that was under way is c1's. The line in which c1 asked for it comes before the kill.",
+      checks: ["writeMs"],
+    },
+    {
+      text: "A write is lost only if it was acknowledged, is gone, and was not replaced by a later write to the same key.",
+      checks: ["lost:"],
+    },
   ],
   difference:
     "Nine tenths of the failover is waiting time. The write that was under way was answered by a leader that c1 had not asked at first: c1 had sent its request again, with the same serial number.",

@@ -221,10 +221,22 @@ export default grading.exercise({
   kind: "measure",
   exports: ["promoteAfterSeconds", "acknowledgement", "preVote", "electionTimeoutMs"],
   hints: [
-    { text: "For the first setting, the task names two times. Choose a value between them.", checks: ["43 seconds", "two minutes"] },
-    { text: "An acknowledged write is safe if at least one of the servers that elect the next primary has acknowledged it. Writes must also succeed when a server is down.", checks: ["are cut off", "switched off"] },
-    { text: "An election timeout must be longer than the heartbeat interval plus the delay of a slow message. But silence, an election and perhaps a second election must fit into one second.", checks: ["within a second", "network is slow"] },
-    { text: "A server that hears no leader raises its term, and the leader must then step down. Which setting makes it ask the others first?", checks: ["cannot reach each other"] },
+    {
+      text: "For the first setting, the task names two times. Choose a value between them.",
+      checks: ["43 seconds", "two minutes"],
+    },
+    {
+      text: "An acknowledged write is safe if at least one of the servers that elect the next primary has acknowledged it. Writes must also succeed when a server is down.",
+      checks: ["are cut off", "switched off"],
+    },
+    {
+      text: "An election timeout must be longer than the heartbeat interval plus the delay of a slow message. But silence, an election and perhaps a second election must fit into one second.",
+      checks: ["within a second", "network is slow"],
+    },
+    {
+      text: "A server that hears no leader raises its term, and the leader must then step down. Which setting makes it ask the others first?",
+      checks: ["cannot reach each other"],
+    },
   ],
   difference:
     "The reference solution waits 75 seconds, uses consensus and pre-votes, and draws election timeouts between 200 and 400 ms.",

@@ -116,12 +116,32 @@ export default grading.exercise({
   stateless: true,
   exports: ["nextStep"],
   hints: [
-    { text: "Go through the fields in the order in which the task lists them. Which is the first one that is still missing?", checks: ["from the start", "makes progress", "every possible"] },
-    { text: "Only the recorded outcome counts. Until there is one, nothing is certain; after that, your proposal no longer matters.", checks: ["makes progress", "only what is true", "in a storm"] },
-    { text: "You proposed commit, but the record says abort: another teller did not want to wait. Unlock both accounts. The customer still wants the transfer.", checks: ["only what is true", "every possible"], when: /(?<!too little money; )abort"? (is )?recorded/ },
-    { text: "\"too little\" is an answer, but not a lock. If the transfer holds the other account, it must abort and finish that account before it answers `false`.", checks: ["too little money", "every possible"], when: /too little/ },
-    { text: "An account stays locked until it is finished, after an abort as well as after a commit. Look at `fromFinished` and `toFinished` separately.", checks: ["has an outcome"] },
-    { text: "Two locks, one decision and two finishes are five requests. Do not repeat a step whose result the transfer already has.", checks: ["five requests"] },
+    {
+      text: "Go through the fields in the order in which the task lists them. Which is the first one that is still missing?",
+      checks: ["from the start", "makes progress", "every possible"],
+    },
+    {
+      text: "Only the recorded outcome counts. Until there is one, nothing is certain; after that, your proposal no longer matters.",
+      checks: ["makes progress", "only what is true", "in a storm"],
+    },
+    {
+      text: "You proposed commit, but the record says abort: another teller did not want to wait. Unlock both accounts. The customer still wants the transfer.",
+      checks: ["only what is true", "every possible"],
+      when: /(?<!too little money; )abort"? (is )?recorded/,
+    },
+    {
+      text: '"too little" is an answer, but not a lock. If the transfer holds the other account, it must abort and finish that account before it answers `false`.',
+      checks: ["too little money", "every possible"],
+      when: /too little/,
+    },
+    {
+      text: "An account stays locked until it is finished, after an abort as well as after a commit. Look at `fromFinished` and `toFinished` separately.",
+      checks: ["has an outcome"],
+    },
+    {
+      text: "Two locks, one decision and two finishes are five requests. Do not repeat a step whose result the transfer already has.",
+      checks: ["five requests"],
+    },
   ],
   difference: "The reference solution has one line for each field, in the order of the task.",
   checks: [

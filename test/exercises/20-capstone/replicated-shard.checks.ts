@@ -88,12 +88,33 @@ export default grading.exercise({
   stateless: true,
   exports: ["lock", "decide", "finish"],
   hints: [
-    { text: "`lock`: first look for the lock of another transfer. Then see whether there is enough money. The balance does not change yet.", checks: ["a free account", "lock of another", "any account", "a storm"] },
-    { text: "`decide`: two tellers ask. The second one must get the answer that the first one got.", checks: ["decision never"] },
-    { text: "`finish`: does the lock belong to this transfer? Compare the lock's `transaction` with the one you were given before you change anything.", checks: ["late or repeated", "any account"], when: /finish/ },
-    { text: "The payer's `amount` is already negative, so add it to the balance. A balance of exactly 0 is allowed.", checks: ["a free account"], when: /takes 100|gets 30/ },
-    { text: "A transfer may ask again for the lock that it holds. Recognise it by its `transaction`, because the two locks are different objects.", checks: ["lock of another"], when: /asks again/ },
-    { text: "`finish` removes the transfer's lock after either outcome. Only a commit adds the lock's `amount`, which is negative for the payer.", checks: ["money moves"] },
+    {
+      text: "`lock`: first look for the lock of another transfer. Then see whether there is enough money. The balance does not change yet.",
+      checks: ["a free account", "lock of another", "any account", "a storm"],
+    },
+    {
+      text: "`decide`: two tellers ask. The second one must get the answer that the first one got.",
+      checks: ["decision never"],
+    },
+    {
+      text: "`finish`: does the lock belong to this transfer? Compare the lock's `transaction` with the one you were given before you change anything.",
+      checks: ["late or repeated", "any account"],
+      when: /finish/,
+    },
+    {
+      text: "The payer's `amount` is already negative, so add it to the balance. A balance of exactly 0 is allowed.",
+      checks: ["a free account"],
+      when: /takes 100|gets 30/,
+    },
+    {
+      text: "A transfer may ask again for the lock that it holds. Recognise it by its `transaction`, because the two locks are different objects.",
+      checks: ["lock of another"],
+      when: /asks again/,
+    },
+    {
+      text: "`finish` removes the transfer's lock after either outcome. Only a commit adds the lock's `amount`, which is negative for the payer.",
+      checks: ["money moves"],
+    },
   ],
   difference: "In the reference solution, only `finish` changes a balance.",
   checks: [

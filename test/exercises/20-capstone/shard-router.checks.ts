@@ -111,12 +111,27 @@ export default grading.exercise({
   stateless: true,
   exports: ["serverFor", "afterRefusal", "afterSilence"],
   hints: [
-    { text: "`serverFor` needs two look-ups: from the slot to its shard, and from the shard to the server.", checks: ["believed to lead"] },
-    { text: "A refusal can be late: since then, the teller may have turned to another server. How can you see that in the table?", checks: ["old refusal", "any table"] },
-    { text: "Return a new table: `{ ...table, asks: { ...table.asks, [shard]: server } }`.", checks: ["names the leader"] },
+    {
+      text: "`serverFor` needs two look-ups: from the slot to its shard, and from the shard to the server.",
+      checks: ["believed to lead"],
+    },
+    {
+      text: "A refusal can be late: since then, the teller may have turned to another server. How can you see that in the table?",
+      checks: ["old refusal", "any table"],
+    },
+    {
+      text: "Return a new table: `{ ...table, asks: { ...table.asks, [shard]: server } }`.",
+      checks: ["names the leader"],
+    },
     "Find the shard whose entry in `asks` is `server`; if there is none, return the table as it is. Follow a refusal only to a server in that shard's list. In `afterSilence`, pick the server that follows `server` in the list, wrapping around from the last to the first.",
-    { text: "Before you follow a refusal, look for the leader that it names in `table.servers[shard]`.", checks: ["another shard"] },
-    { text: "Any server of the shard may be the leader. After each silence, move one place on in the shard's list, so that every server gets its turn.", checks: ["after silence", "in a storm"] },
+    {
+      text: "Before you follow a refusal, look for the leader that it names in `table.servers[shard]`.",
+      checks: ["another shard"],
+    },
+    {
+      text: "Any server of the shard may be the leader. After each silence, move one place on in the shard's list, so that every server gets its turn.",
+      checks: ["after silence", "in a storm"],
+    },
   ],
   difference:
     "The reference solution looks for the shard whose entry in `asks` is this server. If there is none, the refusal is out of date, and the table stays as it is.",

@@ -42,11 +42,28 @@ export default grading.exercise({
   exports: ["visibleVersion"],
   pure: ["visibleVersion"],
   hints: [
-    { text: "Go through the versions from the newest to the oldest, and return the first one that is visible.", checks: ["each level", "any row"] },
-    { text: "Write a function that says whether one version is visible. Its first question is the same at every level: did the reader write it?", checks: ["own changes"] },
-    { text: 'At the "snapshot" level, `committed` must not be null and must be at most `reader.snapshot`.', checks: ["each level", "last commit"], when: /"snapshot"/ },
-    { text: "A removal is a version like any other, and so is a value of 0. Return the version itself, and `null` only if the reader may see none.", checks: ["removed row"] },
-    { text: "At \"read committed\", the snapshot does not matter: another transaction's version is visible as soon as its `committed` is not null.", checks: ["each level"], when: /"read committed"/ },
+    {
+      text: "Go through the versions from the newest to the oldest, and return the first one that is visible.",
+      checks: ["each level", "any row"],
+    },
+    {
+      text: "Write a function that says whether one version is visible. Its first question is the same at every level: did the reader write it?",
+      checks: ["own changes"],
+    },
+    {
+      text: 'At the "snapshot" level, `committed` must not be null and must be at most `reader.snapshot`.',
+      checks: ["each level", "last commit"],
+      when: /"snapshot"/,
+    },
+    {
+      text: "A removal is a version like any other, and so is a value of 0. Return the version itself, and `null` only if the reader may see none.",
+      checks: ["removed row"],
+    },
+    {
+      text: 'At "read committed", the snapshot does not matter: another transaction\'s version is visible as soon as its `committed` is not null.',
+      checks: ["each level"],
+      when: /"read committed"/,
+    },
   ],
   difference:
     "The solution keeps every version for ever. A database also has to find out which versions no running transaction can see any more, and remove them. PostgreSQL calls this vacuum.",

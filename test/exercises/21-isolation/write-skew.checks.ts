@@ -33,9 +33,15 @@ export default grading.exercise({
   exports: ["schedule"],
   hints: [
     { text: "What must Ann's transaction find for her to insert a booking? And Ben's?", checks: ["both bookings"] },
-    { text: "Both must count before either of them commits. After that, let both transactions run to completion.", checks: ["both bookings"] },
+    {
+      text: "Both must count before either of them commits. After that, let both transactions run to completion.",
+      checks: ["both bookings"],
+    },
     "Ann and Ben take turns: both send Count, both get the answer, both send Write, both get the answer, both send Commit.",
-    { text: "Each statement takes two moves: the request reaches DB, and then its answer reaches the client. Only then does the client's next request exist.", checks: ["every move"] },
+    {
+      text: "Each statement takes two moves: the request reaches DB, and then its answer reaches the client. Only then does the client's next request exist.",
+      checks: ["every move"],
+    },
     { text: "A booking is committed when DB receives the Commit. The answer need not arrive.", checks: ["at most"] },
   ],
   difference: "The reference solution has ten moves, and no schedule has fewer.",

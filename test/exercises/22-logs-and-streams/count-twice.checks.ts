@@ -26,10 +26,22 @@ export default grading.exercise({
   kind: "break",
   exports: ["schedule"],
   hints: [
-    { text: "The counter must crash after it has counted, and before it has saved the offset.", checks: ["four orders"] },
-    { text: "Of its three saves, two must take place. Then the saved count is 2, and the saved offset is still 0.", checks: ["four orders"] },
-    { text: "After the restart, the counter asks again. This is its second message to the log, and the answer is the log's second message to the counter.", checks: ["every move"] },
-    { text: "One crash is enough, because one batch holds both orders. Stop as soon as the counter shows 4.", checks: ["at most"] },
+    {
+      text: "The counter must crash after it has counted, and before it has saved the offset.",
+      checks: ["four orders"],
+    },
+    {
+      text: "Of its three saves, two must take place. Then the saved count is 2, and the saved offset is still 0.",
+      checks: ["four orders"],
+    },
+    {
+      text: "After the restart, the counter asks again. This is its second message to the log, and the answer is the log's second message to the counter.",
+      checks: ["every move"],
+    },
+    {
+      text: "One crash is enough, because one batch holds both orders. Stop as soon as the counter shows 4.",
+      checks: ["at most"],
+    },
   ],
   difference: "The reference solution has five moves, and no schedule has fewer.",
   checks: [

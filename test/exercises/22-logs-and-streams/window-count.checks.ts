@@ -30,12 +30,30 @@ export default grading.exercise({
   stateless: true,
   exports: ["createCounter"],
   hints: [
-    { text: "Keep one count for each window, and the watermark. The window of an order begins at `Math.floor(happened / length) * length`.", checks: ["published once", "any orders"] },
-    { text: "Has the watermark already reached the end of the order's window? If so, the order is late: return its window at once. If not, move the watermark and look for windows that are due now.", checks: ["a late order"] },
-    { text: "A window is due if its end is above the old watermark, and not above the new one. So you need not remember which windows were published.", checks: ["published once", "several windows"] },
-    { text: "Declare the counts and the watermark inside `createCounter`, so that each counter has its own.", checks: ["two counters"] },
-    { text: "The watermark follows the highest event time so far, which need not be that of the latest order.", checks: ["older order"] },
-    { text: "Orders can arrive out of sequence. Collect all due windows that have orders, and sort them by their start, as numbers.", checks: ["several windows"] },
+    {
+      text: "Keep one count for each window, and the watermark. The window of an order begins at `Math.floor(happened / length) * length`.",
+      checks: ["published once", "any orders"],
+    },
+    {
+      text: "Has the watermark already reached the end of the order's window? If so, the order is late: return its window at once. If not, move the watermark and look for windows that are due now.",
+      checks: ["a late order"],
+    },
+    {
+      text: "A window is due if its end is above the old watermark, and not above the new one. So you need not remember which windows were published.",
+      checks: ["published once", "several windows"],
+    },
+    {
+      text: "Declare the counts and the watermark inside `createCounter`, so that each counter has its own.",
+      checks: ["two counters"],
+    },
+    {
+      text: "The watermark follows the highest event time so far, which need not be that of the latest order.",
+      checks: ["older order"],
+    },
+    {
+      text: "Orders can arrive out of sequence. Collect all due windows that have orders, and sort them by their start, as numbers.",
+      checks: ["several windows"],
+    },
   ],
   difference:
     "The reference solution keeps the count of every window for ever. A program that never ends must forget old windows after a while, and ignore orders that are even later.",

@@ -111,8 +111,14 @@ export default grading.exercise({
   kind: "break",
   exports: ["receive"],
   hints: [
-    { text: "Begin with a server that is right: it remembers who has the lock and who is waiting. Then think of something that never happens in the tests.", checks: ["are green"] },
-    { text: "In the tests, every message arrives once, and each client asks once. What could your server get wrong if a `Release` arrived twice, or if a client came back?", checks: ["another run"] },
+    {
+      text: "Begin with a server that is right: it remembers who has the lock and who is waiting. Then think of something that never happens in the tests.",
+      checks: ["are green"],
+    },
+    {
+      text: "In the tests, every message arrives once, and each client asks once. What could your server get wrong if a `Release` arrived twice, or if a client came back?",
+      checks: ["another run"],
+    },
   ],
   difference:
     "The solution believes every `Release`, even a copy that arrives when another client has the lock. The tests cannot notice it, because their network never copies a message.",

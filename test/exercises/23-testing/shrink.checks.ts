@@ -156,10 +156,22 @@ export default grading.exercise({
   exports: ["shrink"],
   pure: ["shrink"],
   hints: [
-    { text: "Leave out one step. If the run still fails, go on with the shorter run. If it passes, put the step back.", checks: ["one step that", "no step is left"] },
-    { text: "One step at a time needs 1,000 calls for 1,000 steps. Leave out half of the steps first, then a quarter, and so on.", checks: ["few runs"] },
-    { text: "Leaving out a step can make another one superfluous. When you are down to removing single steps, keep going through the list until a whole pass changes nothing.", checks: ["needed only by", "no step is left"] },
-    { text: "Remove steps by their position, because two steps can have the same text. Keep only a list that you have seen fail, which may be the empty list.", checks: ["occur twice"] },
+    {
+      text: "Leave out one step. If the run still fails, go on with the shorter run. If it passes, put the step back.",
+      checks: ["one step that", "no step is left"],
+    },
+    {
+      text: "One step at a time needs 1,000 calls for 1,000 steps. Leave out half of the steps first, then a quarter, and so on.",
+      checks: ["few runs"],
+    },
+    {
+      text: "Leaving out a step can make another one superfluous. When you are down to removing single steps, keep going through the list until a whole pass changes nothing.",
+      checks: ["needed only by", "no step is left"],
+    },
+    {
+      text: "Remove steps by their position, because two steps can have the same text. Keep only a list that you have seen fail, which may be the empty list.",
+      checks: ["occur twice"],
+    },
   ],
   difference:
     "The solution halves the size of the pieces until they are single steps, and then repeats. This is close to delta debugging, which also tries each piece alone.",

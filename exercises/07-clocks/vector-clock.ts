@@ -5,10 +5,12 @@
  * and you may store zeros or leave them out. A node's name is a letter, or a letter and a number, such as "A10". Do not
  * change the arguments: other events still use these clocks.
  *
+ * Follow the chapter's summary. The course saves and sends the clocks (lines 4 and 5).
+ *
  * - `tick`: returns the clock after a local event of `node`.
  * - `receive`: `node` has the clock `clock`, and a message with the clock `received` arrives. Returns the new clock.
- *   The arrival is an event too.
- * - `compare`: returns whether `left` is "before", "after", "equal" to or "concurrent" with `right`.
+ * - `compare`: returns whether `left` is "before", "after", "equal" to or "concurrent" with `right`. Unlike in the
+ *   summary, both clocks may belong to the same event.
  *
  * Try it: `npx distlab check 07-clocks/vector-clock`, or the Check button on the page.
  */

@@ -9,8 +9,9 @@ export type InsertReply = { kind: "Reply"; id: number; result: number };
 /** The replica's state: its table, and what you need to remember. */
 export type ReplicaTable = {
   rows: Data[];
-  /** Empty at first. Store whatever you need. */
-  memory: { [key: string]: Data };
+  /** A plain object, empty at first. It can hold numbers, strings, arrays and plain objects, but no Map or Set. */
+  // oxlint-disable-next-line typescript/no-explicit-any -- only the answer knows what it has stored
+  memory: { [key: string]: any };
 };
 
 /** An answer to `05-two-generals/idempotent-receiver`. */

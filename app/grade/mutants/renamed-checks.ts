@@ -5,6 +5,14 @@ export const renamedChecks: ReadonlyMap<string, string> = new Map([
   ["it is said how sure you are", "a confidence is given"],
   ["there is a reason", "a reason is given"],
   [
+    "a heartbeat sets the timer for the next one, with that node's limit",
+    "a heartbeat sets the timer for the next one, with that node's timeout",
+  ],
+  [
+    "a false alarm raises that node's limit at once, and the limits are saved",
+    "a false alarm raises that node's timeout at once, and the timeouts are saved",
+  ],
+  [
     "progress is saved before the next request is sent",
     "the order moves on after each answer, and its progress survives a crash",
   ],

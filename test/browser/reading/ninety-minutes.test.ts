@@ -119,7 +119,7 @@ test("the room gets the address, the opening run, a question with its picture, n
   };
   await pressUntil(() => cellOf(page, "quiet-day").getByRole("button", { name: "Pause" }).isVisible());
   await pressUntil(() => isWhole("what-is-stored"));
-  expect([await isWhole("retry-figure"), await cellOf(page, "two-bobs").count()]).toEqual([true, 0]);
+  expect([await isWhole("bob-twice"), await cellOf(page, "two-bobs").count()]).toEqual([true, 0]);
 
   await page.getByLabel("Countdown").selectOption("30");
   await page.goto("about:blank");

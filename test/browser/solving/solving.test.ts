@@ -108,6 +108,7 @@ describe("an exercise in the page", () => {
       await write(page, mutant);
       await page.keyboard.press("ControlOrMeta+Enter");
       await verdictIs(page, /^[1-9]\d* of 11 points/);
+      await exerciseOf(page).locator(".harm-sentence").getByText('Ben was told that "Sam" is in row 1').waitFor();
       const run = exerciseOf(page).getByRole("group", { name: "The smallest run that shows the problem" });
       await openAllFailures(page);
       const player = run.locator(".player-host");
@@ -204,7 +205,7 @@ describe("an exercise in the page", () => {
     await check(page).click();
     await verdictIs(page, /of 11 points/);
     await openAllFailures(page);
-    await exerciseOf(page).locator(".player-host").waitFor();
+    await exerciseOf(page).locator(".player-host").first().waitFor();
     expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
     await picture(page, "phone-dark");
     await nothingForAxe(page);

@@ -48,7 +48,7 @@ const look = `(async () => {
 export interface Walk {
   /** The text on the wall at each stop. */
   readonly texts: readonly string[];
-  /** The things that were whole and uncovered at some stop, by cell and kind: "retry-figure figure 1". */
+  /** The things that were whole and uncovered at some stop, by cell and kind: "same-figure figure 1". */
   readonly seen: readonly string[];
   /** Those that never were. Things above the place where the walk began do not count. */
   readonly unseen: readonly string[];

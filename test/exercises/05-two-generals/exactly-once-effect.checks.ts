@@ -89,10 +89,19 @@ export default grading.exercise({
   stateless: true,
   exports: ["payer", "bank"],
   hints: [
-    "Which id does the payer use for a payment after a crash? It must be the same as before the crash.",
-    "If the bank saves twice in one step, it may crash between the two. What must be saved together?",
+    {
+      text: "Which id does the payer use for a payment after a crash? It must be the same as before the crash.",
+      checks: ["the payer crashes"],
+    },
+    {
+      text: "If the bank saves twice in one step, it may crash between the two. What must be saved together?",
+      checks: ["the bank crashes"],
+    },
     "Bank: save the new balance and `${from}/${id}` together, with one `out.save(state)`, and then send the receipt. Payer: use the number of receipts so far as the id, and save it before sending the next payment.",
-    "After a restart no timer is running, so the payer's `start` sends the outstanding payment and sets the timer. The bank answers every copy of a payment, and the payer counts only the receipt with its current id.",
+    {
+      text: "After a restart no timer is running, so the payer's `start` sends the outstanding payment and sets the timer. The bank answers every copy of a payment, and the payer counts only the receipt with its current id.",
+      checks: ["perfect network", "bad network", "both sides"],
+    },
   ],
   difference:
     "The reference solution keeps all ids for ever. Since a payer has only one open payment at a time, its highest id would be enough.",

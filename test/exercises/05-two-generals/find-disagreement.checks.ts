@@ -135,8 +135,14 @@ export default grading.exercise({
   stateless: true,
   exports: ["findDisagreement" satisfies keyof FindDisagreement],
   hints: [
-    "Make a series of nights that begins with the one on which all messengers arrive and ends with the one on which none does. Let each differ from the next by as little as possible.",
-    "The sender of the last messenger never notices its loss. So catch the last one first, then the last two, and so on.",
+    {
+      text: "Make a series of nights that begins with the one on which all messengers arrive and ends with the one on which none does. Let each differ from the next by as little as possible.",
+      checks: ["an order and", "chains of", "within 200"],
+    },
+    {
+      text: "The sender of the last messenger never notices its loss. So catch the last one first, then the last two, and so on.",
+      checks: ["always sent", "missing message", "any plan"],
+    },
     "Let `first` count down from the number of the last messenger to 1. Each time, catch messenger `first` and all later ones. Return the list for the first night on which the generals disagree.",
   ],
   difference:

@@ -15,7 +15,7 @@
 import type { Plan } from "distlab";
 
 export function findDisagreement(plan: Plan): number[] {
-  // plan.play([2, 3]) is the night on which messengers 2 and 3 are caught: { delivered, A, B }.
+  // plan.play([2, 3]) catches messengers 2 and 3, and may return { delivered: [1], A: "hold", B: "attack" }.
   void plan; // Replace this line and the next with your code.
   return [];
 }

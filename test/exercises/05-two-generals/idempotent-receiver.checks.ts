@@ -6,6 +6,7 @@ import type {
   Data,
   IdempotentReceiver,
   Property,
+  Protocol,
   Random,
   ReplicaTable,
   World,
@@ -15,12 +16,7 @@ type Receive = IdempotentReceiver["receive"];
 
 const empty: ReplicaTable = { rows: [], memory: {} };
 
-/** The system: so many rows for each client, whose ids are alike. */
-function shop(
-  answer: grading.Answer,
-  calls: { ann: number; bob: number },
-  attempts: number,
-): { readonly [node: string]: AnyProtocol } {
+function replicaOf(answer: grading.Answer): AnyProtocol {
   const receive = answer.handler<Receive>("receive");
   const replica = {
     name: "replica",
@@ -28,11 +24,20 @@ function shop(
     onMessage: receive,
     view: (state: ReplicaTable) => ({ fields: { rows: state.rows } }),
   };
+  return replica as unknown as AnyProtocol;
+}
+
+/** The system: so many rows for each client, whose ids are alike. */
+function shop(
+  answer: grading.Answer,
+  calls: { ann: number; bob: number },
+  attempts: number,
+): { readonly [node: string]: AnyProtocol } {
   const client = (name: "ann" | "bob") => {
     const rows = Array.from({ length: calls[name] }, (_, index) => `${name} ${index + 1}`);
     return remoteCall({ calls: rows, attempts, client: name, server: "replica" })[name]! as unknown as AnyProtocol;
   };
-  return { ann: client("ann"), bob: client("bob"), replica: replica as unknown as AnyProtocol };
+  return { ann: client("ann"), bob: client("bob"), replica: replicaOf(answer) };
 }
 
 const table = (world: World): readonly Data[] => (world.state("replica") as ReplicaTable | null)?.rows ?? [];
@@ -88,7 +93,7 @@ function requestsOf(random: Random): Request[] {
     const copied = requests[random.index(requests.length)];
     if (copied !== undefined && random.chance(0.4)) requests.push(copied);
     else {
-      const client = random.pick(["ann", "bob", "ann1", "constructor", inMemory]);
+      const client = random.pick(["ann", "bob", "ann1", "eve", inMemory]);
       const used = requests.filter(([name]) => name === client).map(([, id]) => id);
       const free = [0, 1, 2, 3, 10, 11, 12, 100, 101, 110, 111, 120, 121].filter((id) => !used.includes(id));
       requests.push([client, random.pick(free), grading.anyValue(random)]);
@@ -97,14 +102,150 @@ function requestsOf(random: Random): Request[] {
   return requests;
 }
 
+/** A client that sends its next request whenever a story fires its timer. */
+const senderOf = (requests: readonly Request[]): Protocol<{ sent: number }, Data, "send"> => ({
+  name: "client",
+  start(_self, _saved, out) {
+    out.setTimer("send", [1, 1]);
+    return { sent: 0 };
+  },
+  onTimer(state, _timer, out) {
+    const [, id, body] = requests[state.sent++]!;
+    out.send("replica", { kind: "Call", id, body });
+    out.setTimer("send", [1, 1]);
+  },
+  onMessage() {},
+  view: () => ({ fields: {} }),
+});
+
+/** Lets a request arrive. @returns the result of the reply that has its id, if there is one */
+function ask(story: grading.Story, [client, id]: Request, isReplyLost: boolean): Data | undefined {
+  const after = story.now;
+  story.fire(client, "send");
+  story.deliver({ to: "replica" });
+  if (isReplyLost) story.lose();
+  else story.deliverAll();
+  const replies = story
+    .sent({ to: client, after })
+    .map(({ message }) => Object(message) as { readonly [field: string]: Data });
+  return replies.find((reply) => reply["kind"] === "Reply" && reply["id"] === id)?.["result"];
+}
+
+/** The requests arrive in this order. If one is listed again, its earlier reply is lost. */
+const storyOf =
+  (requests: readonly Request[]): grading.StoryScript =>
+  (story, answer) => {
+    const { codeText, counted } = grading;
+    const clients = Object.fromEntries(
+      requests.map(([name]) => [name, senderOf(requests.filter(([client]) => client === name))]),
+    );
+    story.start({ protocol: { ...clients, replica: replicaOf(answer) } });
+    const isLong = requests.length > 8;
+    for (const [index, request] of requests.entries()) {
+      const [client, id, body] = request;
+      const isReplyLost = requests.includes(request, index + 1);
+      const result = ask(story, request, isReplyLost);
+      if (isLong && index > 0 && index < requests.length - 1) {
+        if (index === requests.length - 2) story.say(`${client} sends ${index} other requests.`);
+        continue;
+      }
+      const row = codeText(body);
+      const verb = requests.indexOf(request) < index ? "repeats" : "sends";
+      const reply =
+        result === undefined
+          ? "sends back no result for this id"
+          : `answers “row ${codeText(result)}”${isReplyLost ? ", but the reply is lost" : ""}`;
+      story.say(`${client} ${verb} request ${id}: insert ${row}. The replica ${reply}.`);
+      const rows = story.state<ReplicaTable>("replica").rows.map((one) => codeText(one));
+      const stored = rows.filter((one) => one === row).length;
+      const wanted = new Set(requests.slice(0, index + 1).filter((other) => other[2] === body)).size;
+      const count = `${counted(wanted, "request")} asked for ${row}, but the table has it ${stored === 1 ? "only once" : `${stored} times`}.`;
+      if (stored > wanted) story.broken(count);
+      if (isReplyLost) continue;
+      if (result === undefined) story.unanswered(`${client} still does not know whether ${row} is stored.`);
+      const found = rows[Number(result) - 1];
+      const told = `${client} was told that ${row} is in row ${codeText(result)}`;
+      if (stored === 0) story.broken(`${told}, but it is not in the table.`);
+      if (found !== row) story.broken(`${told}, but ${found ? `that row holds ${found}` : "there is no such row"}.`);
+      if (stored < wanted) story.broken(count);
+      if (wanted > 1 && Number(result) === 1) story.broken(`${told}, but that row belongs to the earlier request.`);
+    }
+  };
+
+const bob: Request = ["Ann", 0, "Bob"];
+const eve: Request = ["Ann", 1, "Eve"];
+const sam: Request = ["Ben", 0, "Sam"];
+const later = (length: number): Request[] => Array.from({ length }, (_, index) => ["Ann", index + 1, index + 1]);
+
+const arrivals: readonly (readonly Request[])[] = [
+  [bob, eve, sam],
+  [bob, bob],
+  [bob, bob, bob],
+  [bob, sam],
+  [bob, eve, bob],
+  [eve, bob, eve],
+  [bob, eve, bob, eve],
+  [bob, sam, bob, sam],
+  [bob, ["Ben", 1, "Sam"], bob],
+  [bob, bob, eve],
+  [bob, ["Ann", 1, "Bob"]],
+  [bob, ["Ben", 0, "Bob"]],
+  [
+    ["Ann", 10, "Bob"],
+    ["Ann1", 0, "Eve"],
+  ],
+  [["Ann", 10, "Bob"], eve],
+  [
+    ["Ann", 0, 0],
+    ["Ann", 1, ["Bob", "Eve"]],
+  ],
+  [bob, ...later(20), bob],
+  [bob, ...later(110), bob],
+];
+const stories = arrivals.map(storyOf);
+
 export default grading.exercise({
   kind: "write",
   stateless: true,
   exports: ["receive"],
+  harm: { stories },
   hints: [
-    "How can the replica know that it has seen a request before? Keep what it needs in `state.memory`.",
-    "The first reply may have been lost. Answer every copy of a request, with the same result as the first time.",
+    {
+      text: "How can the replica know that it has seen a request before? Keep what it needs in `state.memory`.",
+      checks: ["a repeated request", "on a bad network", "no row is inserted twice"],
+    },
+    {
+      text: "The first reply may have been lost. Answer every copy of a request, with the same result as the first time.",
+      checks: ["a repeated request"],
+      when: /reply/,
+    },
     "Store the result of each request under its client and id together, for example `${client}/${request.id}`.",
+    {
+      text: "A new request adds `request.body` to the table. Reply to its client with the request's own id and the row's number, counted from 1.",
+      checks: ["a request inserts"],
+    },
+    {
+      text: "A copy may arrive after any number of newer requests. Remember every request in `state.memory`, and look for it before you insert a row.",
+      checks: ["a repeated request"],
+      when: /the table|number of rows/,
+    },
+    {
+      text: "An id identifies a request only together with its client. If you join the two into one key, put a separator between them.",
+      checks: ["two clients"],
+    },
+    {
+      text: "Equal rows may come from different requests, so a row's contents tell you neither whether a request is new nor which number it gets.",
+      checks: ["equal rows"],
+    },
+    {
+      text: "Ids may arrive in any order and with gaps, so a low id can still be new. A row may also be 0 or a list, and a client may have any name.",
+      checks: ["any sequence"],
+    },
+    {
+      text: "`state.memory` must stay plain data. Instead of a `Map` or a `Set`, use its own fields: `state.memory[key] = value`.",
+      checks: ["a request inserts"],
+      when: /\b(?:Map|Set)\b|is not a function/,
+    },
   ],
   difference:
     "The reference solution keeps every id for ever. In a real system, clients say which replies they have received, and the server forgets those.",
@@ -132,10 +273,10 @@ export default grading.exercise({
       },
       largeCase(answer) {
         let state = empty;
-        for (let id = 0; id < 300; id++) state = receiveOnce(answer, state, "ann", id, 0).state;
+        for (let id = 0; id < 300; id++) state = receiveOnce(answer, state, "ann", id, id + 1).state;
         for (const id of [0, 299]) {
           grading.expectEqual(
-            receiveOnce(answer, state, "ann", id, 0).state.rows.length,
+            receiveOnce(answer, state, "ann", id, id + 1).state.rows.length,
             300,
             `the number of rows after ann's requests 0 to 299, and a copy of request ${id}`,
           );

@@ -34,7 +34,9 @@ function detector(answer: grading.Answer) {
 const fewMistakes = (world: World): boolean =>
   world.nodes.every((node) => {
     const state = world.state(node) as HeartbeatState | null;
-    return state === null || (state.falseAlarms <= 4 && Object.values(state.timeoutsMs).every((limit) => limit <= 550));
+    return (
+      state === null || (state.falseAlarms <= 4 && Object.values(state.timeoutsMs).every((timeout) => timeout <= 550))
+    );
   });
 
 /** Five minutes on a network whose bound nobody knows: a silence lasts 500 ms at most. */
@@ -44,7 +46,7 @@ const restless = { network: { latencyMs: [0, 400], ordered: true }, untilMs: 300
 function expectEachAlarm(answer: grading.Answer): void {
   let state: HeartbeatState = { ...given(), timeoutsMs: { B: 250, C: 250, D: 250 }, falseAlarms: 0 };
   for (let alarms = 1; alarms <= 12; alarms++) {
-    const limit = 250 + alarms * config.growthMs;
+    const timeout = 250 + alarms * config.growthMs;
     state = silent(answer, state, "B").state;
     grading.expectEqual(
       state.suspected,
@@ -56,8 +58,8 @@ function expectEachAlarm(answer: grading.Answer): void {
       state = tried.state;
       grading.expectEqual(state.suspected, [], `the nodes that A suspects ${after}`);
       grading.expectEqual(state.falseAlarms, alarms, `state.falseAlarms ${after}`);
-      grading.expectEqual(state.timeoutsMs["B"] ?? null, limit, `B's limit ${after}`);
-      grading.expectEqual([...(tried.timers["silence of B"] ?? [])], [limit, limit], `B's timer ${after}`);
+      grading.expectEqual(state.timeoutsMs["B"] ?? null, timeout, `B's timeout ${after}`);
+      grading.expectEqual([...(tried.timers["silence of B"] ?? [])], [timeout, timeout], `B's timer ${after}`);
     }
   }
 }
@@ -72,12 +74,36 @@ export default grading.exercise({
   stateless: true,
   exports: ["heartbeat", "silence"],
   hints: [
-    "`silence` needs only one line. Everything else happens when a heartbeat arrives.",
-    "In `heartbeat`: if the node was suspected, remove it, count the false alarm, raise its limit and save. In any case, set its timer.",
-    "Set the timer last, so that it already has the new limit.",
+    {
+      text: "`silence` needs only one line. Everything else happens when a heartbeat arrives.",
+      checks: ["a silent node"],
+    },
+    "In `heartbeat`: if the node was suspected, remove it, count the false alarm, raise its timeout and save. In any case, set its timer.",
+    {
+      text: "Set the timer last, so that it already has the new timeout.",
+      checks: ["a false alarm raises"],
+      when: /timer/,
+    },
+    {
+      text: "Every heartbeat restarts its sender's timer, with that sender's own timeout (line 7). Nothing else changes unless the sender was suspected.",
+      checks: ["sets the timer", "in every run"],
+    },
+    {
+      text: "A heartbeat says something only about its sender. If that node was suspected, remove it from the list and count one false alarm.",
+      checks: ["ends the suspicion"],
+    },
+    {
+      text: "A timeout grows when a heartbeat shows that a suspicion was wrong (line 6): by `growthMs` each time, and only for that node.",
+      checks: ["a false alarm raises", "have a bound"],
+    },
+    {
+      text: "A restart keeps only what was saved. Save `{ timeoutsMs }` after you have changed a timeout.",
+      checks: ["a false alarm raises"],
+      when: /what is saved/,
+    },
   ],
   difference:
-    "The reference solution saves only when a limit has changed: there are many heartbeats, and disks are slow.",
+    "The reference solution saves only when a timeout has changed: there are many heartbeats, and disks are slow.",
   checks: [
     grading.example({
       name: "a silent node is suspected, and no other",
@@ -94,7 +120,7 @@ export default grading.exercise({
       },
     }),
     grading.example({
-      name: "a heartbeat sets the timer for the next one, with that node's limit",
+      name: "a heartbeat sets the timer for the next one, with that node's timeout",
       points: 2,
       hint: "How long should A wait for this node's next heartbeat, and was anything wrong with this one?",
       run(answer) {
@@ -102,11 +128,9 @@ export default grading.exercise({
         grading.expectEqual([...(tried.timers["silence of C"] ?? [])], [330, 330], "the timer after C's heartbeat");
         grading.expectEqual(Object.keys(tried.timers), ["silence of C"], "the timers that are set");
         const { timeoutsMs, falseAlarms } = tried.state;
-        grading.expectEqual(
-          [timeoutsMs, falseAlarms],
-          [given().timeoutsMs, 5],
-          "the limits and false alarms after a heartbeat of C, which was not suspected",
-        );
+        const when = "after a heartbeat of C, which was not suspected";
+        grading.expectEqual(timeoutsMs, given().timeoutsMs, `the timeouts ${when}`);
+        grading.expectEqual(falseAlarms, 5, `state.falseAlarms ${when}`);
       },
     }),
     grading.example({
@@ -114,34 +138,27 @@ export default grading.exercise({
       points: 2,
       hint: "Was the sender suspected? Compare the state before and after its heartbeat.",
       run(answer) {
-        const { suspected, falseAlarms } = heard(answer, given(["B", "C"]), "C").state;
-        grading.expectEqual(
-          [suspected, falseAlarms],
-          [["B"], 6],
-          "the suspected nodes and false alarms after C's heartbeat, with B and C suspected",
-        );
         for (const before of suspicions) {
           for (const from of ["B", "C", "D"]) {
             const after = heard(answer, given(before), from).state;
-            grading.expectEqual(
-              [after.suspected.toSorted(), after.falseAlarms],
-              [before.filter((node) => node !== from), before.includes(from) ? 6 : 5],
-              `the suspected nodes and false alarms after ${from}'s heartbeat, with ${before.join(" and ") || "nobody"} suspected`,
-            );
+            const when = `after ${from}'s heartbeat, with ${before.join(" and ") || "nobody"} suspected`;
+            const others = before.filter((node) => node !== from);
+            grading.expectEqual(after.suspected.toSorted(), others, `the suspected nodes ${when}`);
+            grading.expectEqual(after.falseAlarms, before.includes(from) ? 6 : 5, `state.falseAlarms ${when}`);
           }
         }
       },
     }),
     grading.example({
-      name: "a false alarm raises that node's limit at once, and the limits are saved",
+      name: "a false alarm raises that node's timeout at once, and the timeouts are saved",
       points: 2,
-      hint: "After a false alarm, what should the limit, the timer and the saved limits be?",
+      hint: "After a false alarm, what should the timeout, the timer and the saved timeouts be?",
       run(answer) {
         const quiet = silent(answer, given(), "C").state.timeoutsMs;
-        grading.expectEqual(quiet, given().timeoutsMs, "the limits after C's silence, before its next heartbeat");
+        grading.expectEqual(quiet, given().timeoutsMs, "the timeouts after C's silence, before its next heartbeat");
         const tried = heard(answer, given(["C"]), "C");
         const learned = { B: 250, C: 370, D: 370 };
-        grading.expectEqual(tried.state.timeoutsMs, learned, "the limits after a false suspicion of C");
+        grading.expectEqual(tried.state.timeoutsMs, learned, "the timeouts after a false suspicion of C");
         grading.expectEqual(
           [...(tried.timers["silence of C"] ?? [])],
           [370, 370],
@@ -158,7 +175,7 @@ export default grading.exercise({
         grading.expectEqual(
           state.timeoutsMs["B"] ?? null,
           86_400_040,
-          "a limit of 86400000 ms after a false alarm, with growthMs 40",
+          "a timeout of 86400000 ms after a false alarm, with growthMs 40",
         );
       },
     }),
@@ -177,7 +194,7 @@ export default grading.exercise({
     grading.seeds({
       name: "if delays have a bound, false alarms stop",
       points: 2,
-      hint: "What happens to the limit, and to the count, at each false alarm?",
+      hint: "What happens to the timeout, and to the count, at each false alarm?",
       smallCase: eachAlarm,
       seeds: 3,
       simulate: (answer) => ({
@@ -190,7 +207,7 @@ export default grading.exercise({
         check(run) {
           const alarms = (run.states["A"] as HeartbeatState).falseAlarms;
           const what =
-            "the number of false alarms at A in five minutes (heartbeats take up to 400 ms, the limit starts at 120 ms, and growthMs is 50)";
+            "the number of false alarms at A in five minutes (heartbeats take up to 400 ms, the timeout starts at 120 ms, and growthMs is 50)";
           grading.expectBetween(alarms, 2, 10, what);
           return true;
         },

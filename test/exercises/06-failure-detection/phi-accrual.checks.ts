@@ -88,9 +88,22 @@ export default grading.exercise({
   exports: ["createDetector"],
   imports: ["logNormalTail"],
   hints: [
-    "Remember the time of the last heartbeat and the last intervals. The first heartbeat does not end an interval.",
-    "How many standard deviations is the current silence above the mean? That is z.",
-    "phi is `-logNormalTail(z) / Math.LN10`: dividing by `Math.LN10` converts a natural logarithm to base 10.",
+    {
+      text: "Remember the time of the last heartbeat and the last intervals. The first heartbeat does not end an interval.",
+      checks: ["without any", "only the last", "counts from"],
+    },
+    {
+      text: "How many standard deviations is the current silence above the mean? That is z.",
+      checks: ["1, 2 and 3", "shorter than", "any heartbeats"],
+    },
+    {
+      text: "phi is `-logNormalTail(z) / Math.LN10`: dividing by `Math.LN10` converts a natural logarithm to base 10.",
+      checks: ["stays finite", "1, 2 and 3"],
+    },
+    {
+      text: "Very regular heartbeats have a deviation near 0. Use `minStdDevMs` whenever the measured deviation is smaller.",
+      checks: ["at least minStdDevMs"],
+    },
   ],
   difference:
     "The reference solution works only with the logarithm of the probability, so that a very small probability is never rounded to 0.",

@@ -107,9 +107,26 @@ export default grading.exercise({
   stateless: true,
   exports: ["probe", "late", "receive"],
   hints: [
-    "The answer to a `Ping` always goes to the member that sent it. The asker matters only for an `Ack`.",
-    "Copy the asker and the round into each message that you send for another member. Then a helper need not remember anything.",
-    "For an `Ack`: if `asker` is not `state.self`, forward it to the asker. Otherwise, compare the round and target of the `Ack` with your own.",
+    {
+      text: "The answer to a `Ping` always goes to the member that sent it. The asker matters only for an `Ack`.",
+      checks: ["a ping is answered"],
+    },
+    {
+      text: "Copy the asker and the round into each message that you send for another member. Then a helper need not remember anything.",
+      checks: ["a helper pings", "five members"],
+    },
+    {
+      text: "For an `Ack`: if `asker` is not `state.self`, forward it to the asker. Otherwise, compare the round and target of the `Ack` with your own.",
+      checks: ["only an answer", "a helper pings"],
+    },
+    {
+      text: "A new round must record its target, ping it, and set the timer for its answer.",
+      checks: ["a round begins"],
+    },
+    {
+      text: "Helpers are needed only while the answer is still missing. Choose different members, and never the target itself.",
+      checks: ["answer is late"],
+    },
   ],
   difference:
     "The reference solution cancels its timer when the answer arrives. Checking `state.probing` in `late` is enough, too.",

@@ -172,11 +172,20 @@ export default grading.exercise({
   kind: "write",
   stateless: true,
   exports: ["broadcast", "receive"],
-  imports: ["deliverLine"],
+  imports: ["deliverLine", "compareVectors"],
   hints: [
-    "With each line, send what the speaker has seen: `state.delivered` has one count for each member.",
-    "A member may see a line when it has seen at least as many lines of each member as the speaker had. Until then, the line stays in the buffer.",
-    "Whenever a line is seen, go through the whole buffer again: other lines may have been waiting for that line, and each of those may release more.",
+    {
+      text: "With each line, send what the speaker has seen: `state.delivered` has one count for each member.",
+      checks: ["sent once", "arrive in order"],
+    },
+    {
+      text: "A member may see a line when it has seen at least as many lines of each member as the speaker had. Until then, the line stays in the buffer.",
+      checks: ["unrelated", "a question", "two speakers", "four members"],
+    },
+    {
+      text: "Whenever a line is seen, go through the whole buffer again: other lines may have been waiting for that line, and each of those may release more.",
+      checks: ["release several"],
+    },
   ],
   difference:
     "The reference solution's clock does not count the line itself, as the library's does, so the sender needs no special case.",

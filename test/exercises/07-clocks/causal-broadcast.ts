@@ -16,6 +16,8 @@
  * What `clock` contains is up to you. Unrelated lines must not wait for each other. Two lines may have the same text.
  * `config.members` lists all members.
  *
+ * You may also import `compareVectors`.
+ *
  * Try it: `npx distlab check 07-clocks/causal-broadcast`, or the Check button on the page.
  */
 import type { CausalBroadcastConfig, CausalBroadcastOut, CausalBroadcastState, Received } from "distlab";

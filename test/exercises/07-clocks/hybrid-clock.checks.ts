@@ -85,9 +85,22 @@ export default grading.exercise({
   stateless: true,
   exports: ["createClock", "compare", "read"],
   hints: [
-    "A stamp needs only two numbers: the highest known time, and a counter for events that share it.",
-    "When a message arrives, take the highest of three values: the time in the last stamp, the time in the message, and the time on the physical clock. The first two each come with a counter.",
-    "If the last stamp or the message has the highest time, add 1 to its counter; if both have it, add 1 to the larger counter. If neither has it, the counter is 0.",
+    {
+      text: "A stamp needs only two numbers: the highest known time, and a counter for events that share it.",
+      checks: ["advances", "stands still", "stays small"],
+    },
+    {
+      text: "When a message arrives, take the highest of three values: the time in the last stamp, the time in the message, and the time on the physical clock. The first two each come with a counter.",
+      checks: ["an arrival", "what happened before"],
+    },
+    {
+      text: "If the last stamp or the message has the highest time, add 1 to its counter; if both have it, add 1 to the larger counter. If neither has it, the counter is 0.",
+      checks: ["wallMs and counter"],
+    },
+    {
+      text: "Compare two stamps by their times first, and then by their counters, as numbers. A counter can grow very large.",
+      checks: ["share a time"],
+    },
   ],
   difference:
     "The reference solution treats a local event as the arrival of a message with time 0, so it needs only one rule.",

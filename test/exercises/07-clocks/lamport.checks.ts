@@ -1,17 +1,19 @@
 /** Judges `07-clocks/lamport`: the chapter's nodes, then histories against the definition of "happened before". */
 import { grading } from "distlab";
-import type { ClockedEvent, NumberedEvent } from "distlab";
+import type { ClockedEvent, Data, NumberedEvent } from "distlab";
 import { fiveNodes, historyOf, pastOf, tell } from "../clock-histories";
 
 const local = (node: string): ClockedEvent => ({ kind: "local", node });
 const send = (node: string, message: string): ClockedEvent => ({ kind: "send", node, message });
 const receive = (node: string, message: string): ClockedEvent => ({ kind: "receive", node, message });
 
+const isEvent = (value: Data): value is ClockedEvent => "kind" in Object(value) && "node" in Object(value);
+
 /** One more event each time, so that the last number of a failing case is the first wrong one. */
 function expectStamps(answer: grading.Answer, events: ClockedEvent[], expected: number[]): void {
   for (let length = 1; length <= events.length; length++) {
     const some = events.slice(0, length);
-    grading.expectEqual(answer.call("stamp", some), expected.slice(0, length), `the numbers of ${tell(some)}`);
+    grading.expectEqual(answer.call("stamp", some), expected.slice(0, length), `the Lamport times when ${tell(some)}`);
   }
 }
 
@@ -29,10 +31,25 @@ export default grading.exercise({
   kind: "write",
   stateless: true,
   exports: ["stamp", "compare"],
+  notation: (value) => (isEvent(value) ? tell([value]) : undefined),
   hints: [
-    "Keep the last number of each node, and the number with which each message was sent.",
-    "A message is received after it is sent, and after all earlier events on the receiving node. Take the larger of the two numbers and add 1.",
-    "If the numbers are equal, compare the whole names of the nodes. Strings can be compared with `<`; return -1 or 1, not true or false.",
+    {
+      text: "Keep the last number of each node, and the number with which each message was sent.",
+      checks: ["its own events", "does later"],
+    },
+    {
+      text: "A message is received after it is sent, and after all earlier events on the receiving node. Take the larger of the two numbers and add 1.",
+      checks: ["an arrival gets", "any history"],
+    },
+    {
+      text: "If the numbers are equal, compare the whole names of the nodes. Strings can be compared with `<`; return -1 or 1, not true or false.",
+      checks: ["compare puts"],
+    },
+    {
+      text: "Only if two events have the same `clock` do their nodes matter. Otherwise the smaller number comes first.",
+      checks: ["compare puts"],
+      when: /the sign of/,
+    },
   ],
   difference: "The reference solution never forgets a message, because another node may receive it later.",
   checks: [
@@ -97,7 +114,7 @@ export default grading.exercise({
         const all = fiveNodes.flatMap((node) => [1, 2, 9, 10, 100].map((clock): NumberedEvent => ({ clock, node })));
         for (const left of all) {
           for (const right of all.filter((other) => other !== left)) {
-            const what = `compare(${JSON.stringify(left)}, ${JSON.stringify(right)})`;
+            const what = `compare(${grading.codeText(left)}, ${grading.codeText(right)})`;
             const [found, back] = [sign(answer, left, right), sign(answer, right, left)];
             grading.expectTrue(found !== 0 && !Number.isNaN(found), `${what} is neither negative nor positive`);
             grading.expectTrue(

@@ -46,9 +46,22 @@ export default grading.exercise({
   stateless: true,
   exports: ["estimate", "possible"],
   hints: [
-    "Let the offset be x. The request took t2 − x − t1. How long did the answer take?",
-    "For the estimate, set the two times equal and solve for x. For the range, use the fact that both travel times are at least 0 ms.",
-    "With several exchanges, an offset must be within the range of each: take the highest lower bound and the lowest upper bound.",
+    {
+      text: "Let the offset be x. The request took t2 − x − t1. How long did the answer take?",
+      checks: ["is exact", "the delay"],
+    },
+    {
+      text: "For the estimate, set the two times equal and solve for x. For the range, use the fact that both travel times are at least 0 ms.",
+      checks: ["is exact", "single exchange"],
+    },
+    {
+      text: "With several exchanges, an offset must be within the range of each: take the highest lower bound and the lowest upper bound.",
+      checks: ["several exchanges", "any exchanges"],
+    },
+    {
+      text: "If the highest lower bound lies above the lowest upper bound, no offset fits. If the two are equal, exactly one does.",
+      checks: ["no offset"],
+    },
   ],
   difference:
     "The reference solution does not look for the best exchange. The one with the shortest delay has the narrowest range, but two exchanges with uneven ways can narrow it further.",

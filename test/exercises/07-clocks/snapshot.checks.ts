@@ -47,9 +47,18 @@ export default grading.exercise({
   stateless: true,
   exports: ["record", "marker", "payment"],
   hints: [
-    "`record` stores the present `state.money` and waits for a marker from every other branch. It sends its own markers at once.",
-    "A link delivers messages in the order in which they were sent. If a payment arrives ahead of the sender's marker, it was sent before the sender recorded its money, so the recorded amount does not include it. A payment that arrives after the marker is still included in the amount that the sender recorded.",
-    "`payment` always raises `state.money`. If this branch has recorded its state and is still waiting for the sender's marker, also append the amount to the sender's list in `links`.",
+    {
+      text: "`record` stores the present `state.money` and waits for a marker from every other branch. It sends its own markers at once.",
+      checks: ["records its money"],
+    },
+    {
+      text: "A link delivers messages in the order in which they were sent. If a payment arrives ahead of the sender's marker, it was sent before the sender recorded its money, so the recorded amount does not include it. A payment that arrives after the marker is still included in the amount that the sender recorded.",
+      checks: ["in transit", "after one marker", "two branches", "three branches"],
+    },
+    {
+      text: "`payment` always raises `state.money`. If this branch has recorded its state and is still waiting for the sender's marker, also append the amount to the sender's list in `links`.",
+      checks: ["before the snapshot", "in transit"],
+    },
     "`record` sets `state.recorded` to `{ money, links, awaiting }` and sends a marker to every other branch. `marker` removes only its sender from `awaiting`, and sends nothing.",
   ],
   difference:

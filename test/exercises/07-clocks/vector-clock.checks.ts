@@ -3,7 +3,17 @@ import { compareVectors, grading } from "distlab";
 import type { ClockedEvent, Data, Random, VectorClock } from "distlab";
 import { fiveNodes, historyOf, pastOf, tell } from "../clock-histories";
 
-const text = (value: Data): string => JSON.stringify(value);
+/** A clock as the chapter writes it: `{A: 2, B: 1}`. */
+const text = (clock: VectorClock): string =>
+  `{${Object.entries(clock)
+    .map(([node, count]) => `${node}: ${count}`)
+    .join(", ")}}`;
+
+const isClock = (value: Data): value is VectorClock =>
+  typeof value === "object" &&
+  value !== null &&
+  !Array.isArray(value) &&
+  Object.values(value).every((count) => typeof count === "number");
 
 /** A clock without its zeros: whether they are stored is up to the answer. */
 function bare(clock: Data): Data {
@@ -69,10 +79,24 @@ export default grading.exercise({
   stateless: true,
   exports: ["tick", "receive", "compare"],
   pure: ["tick", "receive", "compare"],
+  notation: (value) => (isClock(value) ? text(value) : undefined),
   hints: [
-    "Write one function that returns a node's count, or 0 if there is no entry. Use it everywhere.",
-    "On arrival, take the larger count for every node that appears in either clock. Then add 1 for the receiver.",
-    "To compare, ask two questions: is any count in `left` smaller, and is any larger? The two answers together give the four results.",
+    {
+      text: "Write one function that returns a node's count, or 0 if there is no entry. Use it everywhere.",
+      checks: ["missing entry", "any two"],
+    },
+    {
+      text: "On arrival, take the larger count for every node that appears in either clock. Then add 1 for the receiver.",
+      checks: ["an arrival", "any history"],
+    },
+    {
+      text: "To compare, ask two questions: is any count in `left` smaller, and is any larger? The two answers together give the four results.",
+      checks: ["before and after", "concurrent clocks", "equal clocks", "any two"],
+    },
+    {
+      text: "`tick` returns a copy of the clock, in which only this node's counter is larger. That counter may have been missing.",
+      checks: ["an event adds"],
+    },
   ],
   difference: "The reference solution adds no zeros of its own, and keeps those that it is given.",
   checks: [
@@ -81,12 +105,8 @@ export default grading.exercise({
       points: 1,
       hint: "Compare the two clocks node by node. How many events of each node does the result stand for?",
       run(answer) {
-        grading.expectEqual(bare(answer.call("tick", { A: 1 }, "B")), { A: 1, B: 1 }, 'tick({ A: 1 }, "B")');
-        grading.expectEqual(
-          bare(answer.call("tick", { A: 1, B: 4 }, "B")),
-          { A: 1, B: 5 },
-          'tick({ A: 1, B: 4 }, "B")',
-        );
+        grading.expectEqual(bare(answer.call("tick", { A: 1 }, "B")), { A: 1, B: 1 }, 'tick({A: 1}, "B")');
+        grading.expectEqual(bare(answer.call("tick", { A: 1, B: 4 }, "B")), { A: 1, B: 5 }, 'tick({A: 1, B: 4}, "B")');
       },
     }),
     grading.example({

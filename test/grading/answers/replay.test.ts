@@ -21,6 +21,9 @@ beforeAll(async () => {
   cpSync(join(repository, "test/exercises/05-two-generals"), join(root, "test/exercises/05-two-generals"), {
     recursive: true,
   });
+  // A story would take the place of the run, and of the cell that replays it.
+  const checks = join(root, `test/exercises/${id}.checks.ts`);
+  writeFileSync(checks, readFileSync(checks, "utf8").replace("harm: { stories },", ""));
   mkdirSync(join(root, "exercises/05-two-generals"), { recursive: true });
   writeFileSync(join(root, `exercises/${id}.ts`), readMutant(repository, id, "id-alone").source);
   kernel = await KernelClient.start({ cwd: root });

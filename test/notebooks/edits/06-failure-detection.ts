@@ -6,7 +6,7 @@ export const edits: Edit[] = [
     invited: "nap-explained",
     cell: "nap",
     replace: [["slider(940,", "slider(640,"]],
-    shows: /^(?![^]*silence of B)[^]*B paused/,
+    shows: /B pauses, [^]*no\s+false\s+alarm/,
   },
   // The summary's checks catch a broken mechanism.
   {

@@ -153,11 +153,11 @@ test("where nothing can be written, the result comes, and that it was not saved"
 
 test("hint shows one more each time, then says what is left", async () => {
   const { type } = learner();
-  const first = (await type("hint", id)).out;
+  const first = (await type("hint", other)).out;
   expect(first).toMatch(/Hint 1 of 3/);
   expect(first).not.toMatch(/Hint 2/);
-  expect((await type("hint", id)).out).toMatch(/Hint 1 of 3[^]*Hint 2 of 3/);
-  expect((await type("hint", id)).out).toMatch(/Hint 3 of 3[^]*That was the last hint\. distlab solution/);
+  expect((await type("hint", other)).out).toMatch(/Hint 1 of 3[^]*Hint 2 of 3/);
+  expect((await type("hint", other)).out).toMatch(/Hint 3 of 3[^]*That was the last hint\. distlab solution/);
 });
 
 test("reset brings back one exercise, a chapter or all, and keeps what was there", async () => {

@@ -1,21 +1,17 @@
 /**
  * A register that refuses rather than guesses.
  *
- * Several replicas keep a value, each with a version number. A value with a higher version is newer, and no two values
- * have the same version. The initial value has version 0.
+ * A client of the summary's consistent store has waited long enough, and some replies are missing. Tell it as much as
+ * is certain, and nothing more. `replicas` lists the names of all replicas.
  *
- * To write, a coordinator asks all replicas for their versions, and then asks replicas to store the new value under the
- * next version. If too few replicas reply, it asks none of them to store anything. A write is done when a majority of
- * all replicas has stored the value. To read, the coordinator asks all replicas what they hold.
- *
- * Replies may be lost. After a while the coordinator must tell the client something that is true:
- * - `read(replicas, heard)`: `replicas` lists the names of all replicas, and `heard` the replies that came in time.
- *   Return the newest value in them, `{ kind: "value", value }`. If it is possible that a newer write is already done,
- *   return `{ kind: "refused" }` instead. That cannot be the case if a majority of all replicas has replied. If exactly
- *   half of them have replied, both results are right.
+ * - `read(replicas, heard)`: `heard` has the replies that came in time, each `{ from, version, value }`. Return
+ *   `{ kind: "value", value }` or `{ kind: "refused" }`. A read must never miss a write that is done. Writing the value
+ *   back (line 8) is not your job. Versions start at 0, and no two values have the same version.
  * - `write(replicas, asked, stored)`: `asked` lists the replicas that were asked to store the value, and `stored` those
- *   that have confirmed it. Return `{ kind: "done" }`, `{ kind: "refused" }` if no replica has the value and none will
- *   ever get it, or `{ kind: "unknown" }` if neither is certain.
+ *   that have confirmed it. Return `{ kind: "done" }`, `{ kind: "unknown" }` or `{ kind: "refused" }`.
+ *
+ * One case is not in the summary. This writer first looks for a majority, and if it finds none, it asks no replica to
+ * store anything. A write is "refused" when it is certain that no replica has the value or will ever get it.
  *
  * The same reply or confirmation may be in a list twice, at any place. A value may be any plain data, even `0`, `""` or
  * `null`.

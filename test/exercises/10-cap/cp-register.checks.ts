@@ -1,6 +1,7 @@
 /** Judges `10-cap/cp-register`: what a client may be told, whichever replicas have answered. */
 import { grading } from "distlab";
 import type { CopyHeard, Data } from "distlab";
+import { listed } from "../story-words";
 
 const names = ["A", "B", "C", "D", "E", "A1", "A10"];
 const heard = (from: string, version: number): CopyHeard => ({ from, version, value: `v${version}` });
@@ -22,15 +23,93 @@ type Call =
   | readonly ["read", replicas: readonly string[], heard: readonly CopyHeard[]]
   | readonly ["write", replicas: readonly string[], asked: readonly string[], stored: readonly string[]];
 
+const rule = {
+  read(all: readonly string[], replies: readonly CopyHeard[]): Data {
+    const senders = replies.map(({ from }) => from);
+    if (!isMajority(senders, all)) return { kind: "refused" };
+    return { kind: "value", value: replies.reduce((best, next) => (next.version > best.version ? next : best)).value };
+  },
+  write(all: readonly string[], asked: readonly string[], stored: readonly string[]): Data {
+    if (isMajority(stored, all)) return { kind: "done" };
+    return { kind: asked.length === 0 ? "refused" : "unknown" };
+  },
+};
+
+/** Each text lists replicas by their letters. A repeated letter is a message that arrives twice. */
+interface Sale {
+  readonly all?: string;
+  readonly asked?: string;
+  readonly storing: string;
+  readonly confirming?: string;
+  readonly replying: string;
+  readonly oldVersion?: number;
+}
+
+const arrivals = (senders: string): string =>
+  listed([...new Set(senders)].map((name) => (senders.split(name).length > 2 ? `${name} (twice)` : name)));
+
+/** Ann buys the last lamp, and then Ben reads the stock. */
+const lastLamp =
+  ({ all = "ABC", asked = all, storing, confirming = storing, replying, oldVersion = 9 }: Sale): grading.StoryScript =>
+  (story, answer) => {
+    for (const to of asked) story.message("Ann", to, "Store 0", { lost: !storing.includes(to) });
+    const fate = asked === "" ? "but none is asked to store it" : `and it reaches ${listed(storing)}`;
+    story.say(`${all.length} replicas hold a stock of 1 lamp. Ann writes 0, ${fate}.`);
+    for (const from of confirming) story.message(from, "Ann", "Stored");
+    for (const from of storing) if (!confirming.includes(from)) story.message(from, "Ann", "Stored", { lost: true });
+    const annIsTold = Object(write(answer, all.length, [...asked], [...confirming])).kind;
+    story.say(`Ann hears from ${arrivals(confirming)}, and is told “${annIsTold}”.`);
+
+    const replies = [...replying].map((from) =>
+      storing.includes(from) ? { from, version: oldVersion + 1, value: 0 } : { from, version: oldVersion, value: 1 },
+    );
+    for (const to of all) story.message("Ben", to, "Read", { lost: !replying.includes(to) });
+    story.say(`Ben asks for the stock, and reaches ${listed(new Set(replying))}.`);
+    for (const { from, version, value } of replies) story.message(from, "Ben", `${value} (version ${version})`);
+    const { kind, value } = Object(read(answer, all.length, replies));
+    const benIsTold = kind === "value" ? `that the stock is ${JSON.stringify(value)}` : `“${kind}”`;
+    story.say(`Ben hears from ${arrivals(replying)}, and is told ${benIsTold}.`);
+
+    if (annIsTold === "done" && value === 1) story.broken("Ann was told that the last lamp is hers, yet Ben is offered it afterwards.");
+    else if (annIsTold === "refused" && value === 0) story.broken("Ann was told that her purchase was refused, yet it has taken the last lamp.");
+    else if (kind === "value" && value !== 0 && value !== 1) story.broken("Ben reads a stock that was never written.");
+    else if (annIsTold !== "done" && isMajority([...confirming], [...all])) story.unanswered("A majority has confirmed Ann's purchase, but she never learns that it is done.");
+    else if (kind !== "value" && isMajority([...replying], [...all])) story.unanswered("A majority has replied, but Ben does not get the stock.");
+    else if (annIsTold !== "refused" && asked === "") story.unanswered("No replica will ever store Ann's purchase, but she never learns that.");
+  };
+
+const sales: readonly Sale[] = [
+  ...["C", "CC", "BC", "CB", "AB", "ABC", ""].map((replying) => ({ storing: "AB", replying })),
+  ...["A", "AA", ""].flatMap((confirming) => ["AB", "BC"].map((replying) => ({ storing: "A", confirming, replying }))),
+  { storing: "AB", confirming: "", replying: "AB" },
+  { asked: "", storing: "", replying: "AB", oldVersion: 0 },
+  { asked: "AB", storing: "A", replying: "AB" },
+  ...["CD", "BCD"].map((replying) => ({ all: "ABCD", storing: "AB", replying })),
+  ...["DE", "DED", "DCE"].map((replying) => ({ all: "ABCDE", storing: "ABC", replying })),
+  ...["AB", "ABA"].map((confirming) => ({ all: "ABCDE", asked: "ABC", storing: "AB", confirming, replying: "CDE" })),
+];
+
 export default grading.exercise({
   kind: "write",
   stateless: true,
   exports: ["read", "write"],
+  harm: {
+    stories: sales.map(lastLamp),
+    rule,
+    describe({ result }) {
+      const { kind, value } = Object(result);
+      return `answers ${kind === "value" ? JSON.stringify(value) : `“${kind}”`}`;
+    },
+  },
   hints: [
-    "Count different replicas, not replies, and compare with the number of all replicas.",
-    "For `read`: two majorities always share a replica. So which value in a majority's replies is at least as new as the last write that was done?",
-    "For `write`: a replica may have stored the value even if its confirmation was lost. When is it certain that no replica has it?",
+{ text: "Count different replicas, not replies, and compare with the number of all replicas.", checks: ["without a majority", "a write is done", "told the truth"] },
+{ text: "For `read`: two majorities always share a replica. So which value in a majority's replies is at least as new as the last write that was done?", checks: ["newest value"] },
+{ text: "For `write`: a replica may have stored the value even if its confirmation was lost. When is it certain that no replica has it?", checks: ["neither done nor refused"] },
     'Count with a `Set` of names: a majority is more than half of `replicas`. `read` returns the value with the highest version, whatever the value is, or "refused". `write` returns "done" with a majority, "refused" if no replica was asked, and otherwise "unknown".',
+{ text: "A write is done only if more than half of all replicas have confirmed it. Exactly half is too few, a repeated confirmation counts once, and it does not matter how many were asked.", checks: ["neither done nor refused", "told the truth"], when: /got .*done/ },
+{ text: "A majority is enough: more than half of `replicas`. The others need not answer, and the replies to a read need not agree.", checks: ["newest value", "a write is done"], when: /got .*(refused|unknown)/ },
+{ text: "This read changes nothing, so its effect is never unknown. What can the client be told instead?", checks: ["without a majority"], when: /got .*unknown/ },
+{ text: "Only the version says which reply is the newest. That version may be 0, and its value may be `0`, `\"\"`, `false` or `null`.", checks: ["told the truth"], when: /expected .*value.*got/ },
   ],
   difference:
     'The reference solution never returns "unknown" for a read: a read changes nothing, so the client can simply ask again.',
@@ -141,21 +220,7 @@ export default grading.exercise({
         });
         return [["read", all, twice(replies)]];
       },
-      expected([name, all, first, second]) {
-        if (name === "write") {
-          if (isMajority(second, all)) return { kind: "done" };
-          return { kind: first.length === 0 ? "refused" : "unknown" };
-        }
-        if (
-          !isMajority(
-            first.map(({ from }) => from),
-            all,
-          )
-        )
-          return { kind: "refused" };
-        const newest = Math.max(...first.map(({ version }) => version));
-        return { kind: "value", value: first.find(({ version }) => version === newest)!.value };
-      },
+      expected: ([name, all, first, second]) => name === "write" ? rule.write(all, first, second) : rule.read(all, first),
       call: (answer, [[name, ...args]]) => told(answer.call(name, ...(args as unknown as Data[]))),
       describe: ([[name, ...args]]) => `${name}(${args.map((one) => JSON.stringify(one)).join(", ")})`,
     }),

@@ -58,8 +58,8 @@ const stops: readonly TourStop[] = [
     target: { section: "one-leader" },
     title: "A backup takes over",
     description: "An operator replaces the silent server with a backup, and you check what happens to the last write.",
-    minutes: 15,
-    endHeading: "Reading from a backup",
+    minutes: 10,
+    endHeading: "The price of waiting",
   },
   {
     id: "vote",

@@ -7,9 +7,10 @@ export const edits: Edit[] = [
   {
     invited: "failover-explained",
     cell: "failover-run",
-    replace: [['choice("semi-synchronous"', 'choice("synchronous"']],
-    shows: /^(?![^]*Ann gets done)[^]*C has epoch = 2/,
+    replace: [["backupsNeeded: 1", "backupsNeeded: 2"]],
+    shows: /Ann has no answer.*no promise is broken/,
   },
+  { invited: "failover-explained", cell: "failover-run", replace: [['choice("C"', 'choice("B"']], shows: /B, has her write/ },
   {
     invited: "card",
     cell: "fenced",

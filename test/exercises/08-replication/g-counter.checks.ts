@@ -68,10 +68,19 @@ export default grading.exercise({
   exports: ["empty", "increment", "merge", "value"],
   pure: ["increment", "merge", "value"],
   hints: [
-{ text: "Two counters both show 5. They may include the same five visits, or ten different ones. What must a counter contain to tell these cases apart?", checks: ["two replicas", "same counter twice"] },
-{ text: "Keep one number for each replica. Only that replica ever increases its number. So if two copies of the number differ, which one is newer?", checks: ["two replicas", "same counter twice", "old counter", "five replicas"] },
+    {
+      text: "Two counters both show 5. They may include the same five visits, or ten different ones. What must a counter contain to tell these cases apart?",
+      checks: ["two replicas", "same counter twice"],
+    },
+    {
+      text: "Keep one number for each replica. Only that replica ever increases its number. So if two copies of the number differ, which one is newer?",
+      checks: ["two replicas", "same counter twice", "old counter", "five replicas"],
+    },
     "`increment` returns a copy with `by` added to the replica's own number, `merge` takes the larger number for every replica of either counter, and `value` adds the numbers up.",
-{ text: "`increment` adds `by`, which need not be 1, to what the replica has counted before. A replica that has not counted yet starts at 0.", checks: ["one replica counts"] },
+    {
+      text: "`increment` adds `by`, which need not be 1, to what the replica has counted before. A replica that has not counted yet starts at 0.",
+      checks: ["one replica counts"],
+    },
   ],
   difference:
     "The reference solution keeps an object with one number for each replica. To merge, it takes the larger number of each.",

@@ -33,9 +33,18 @@ export default grading.exercise({
   kind: "break",
   exports: ["schedule"],
   hints: [
-{ text: "One backup needs Ann's write before A may acknowledge it. Which backup should that be, if the operator promotes C?", checks: ["write is lost"] },
-{ text: "Four messages must arrive: Ann's request at A, the write at B, B's reply at A, and A's reply at Ann. A's message to C is still on its way when C becomes the primary.", checks: ["write is lost", "at most"] },
-{ text: "Look at the first move that is not possible. A message can arrive only after it was sent, and `nth` counts each pair of sender and receiver separately, from 1.", checks: ["every move"] },
+    {
+      text: "One backup needs Ann's write before A may acknowledge it. Which backup should that be, if the operator promotes C?",
+      checks: ["write is lost"],
+    },
+    {
+      text: "Four messages must arrive: Ann's request at A, the write at B, B's reply at A, and A's reply at Ann. A's message to C is still on its way when C becomes the primary.",
+      checks: ["write is lost", "at most"],
+    },
+    {
+      text: "Look at the first move that is not possible. A message can arrive only after it was sent, and `nth` counts each pair of sender and receiver separately, from 1.",
+      checks: ["every move"],
+    },
   ],
   difference: "The reference solution has six moves. No machine crashes: promoting the wrong backup is enough.",
   checks: [

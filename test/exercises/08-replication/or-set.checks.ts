@@ -112,10 +112,22 @@ export default grading.exercise({
   exports: ["empty", "add", "remove", "merge", "elements"],
   pure: ["add", "remove", "merge", "elements"],
   hints: [
-{ text: "Give each addition a tag that is never used again, for example the replica's name and a number.", checks: ["did not know of", "added again", "four replicas"] },
-{ text: "`remove` deletes the tags that the replica knows about, not the element itself. So an addition with an unknown tag survives.", checks: ["did not know of", "four replicas"] },
-{ text: "Remember which tags were removed. Otherwise they come back when an old set is merged.", checks: ["does not come back", "four replicas"] },
-{ text: "An element is in the set while at least one of its additions has not been removed. A merge keeps the additions and the removals of both sets.", checks: ["after it is added", "merging keeps"] },
+    {
+      text: "Give each addition a tag that is never used again, for example the replica's name and a number.",
+      checks: ["did not know of", "added again", "four replicas"],
+    },
+    {
+      text: "`remove` deletes the tags that the replica knows about, not the element itself. So an addition with an unknown tag survives.",
+      checks: ["did not know of", "four replicas"],
+    },
+    {
+      text: "Remember which tags were removed. Otherwise they come back when an old set is merged.",
+      checks: ["does not come back", "four replicas"],
+    },
+    {
+      text: "An element is in the set while at least one of its additions has not been removed. A merge keeps the additions and the removals of both sets.",
+      checks: ["after it is added", "merging keeps"],
+    },
   ],
   difference:
     "The reference solution keeps every tag forever. With one counter for each replica, removed tags can be forgotten, as in the library's own set.",

@@ -70,8 +70,11 @@ export default grading.exercise({
   stateless: true,
   exports: ["createSpreader"],
   hints: [
-{ text: "Two things are worth remembering: whether the node has heard the rumour, and how many useless calls it has made since its last useful one.", checks: ["once it has heard", "stops after k", "starts the count again", "as in the paper"] },
-{ text: "`hears` may change only the first of the two.", checks: ["hearing the rumour again"] },
+    {
+      text: "Two things are worth remembering: whether the node has heard the rumour, and how many useless calls it has made since its last useful one.",
+      checks: ["once it has heard", "stops after k", "starts the count again", "as in the paper"],
+    },
+    { text: "`hears` may change only the first of the two.", checks: ["hearing the rumour again"] },
     "`called` sets the count to 0 after a useful call, and adds 1 after a useless one. `isInterested` changes nothing: it returns whether the node has heard the rumour and the count is below k. You do not need any randomness.",
   ],
   difference: "The reference solution stops counting at k, so nothing can bring the interest back.",

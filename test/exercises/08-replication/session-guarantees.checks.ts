@@ -29,13 +29,20 @@ const readAtBackup =
     for (const [event, position] of replies) {
       story.message("A", "Ann", `${event} entry ${position}`);
       ann.call(event, position);
-      story.say(event === "wrote" ? `Ann hears that her write is entry ${position} of the log.` : `Ann gets a reply that shows the log up to entry ${position}.`);
+      story.say(
+        event === "wrote"
+          ? `Ann hears that her write is entry ${position} of the log.`
+          : `Ann gets a reply that shows the log up to entry ${position}.`,
+      );
     }
     story.message("B", "Ann", `up to entry ${length}`);
     const isAccepted = ann.call("accepts", length);
-    story.say(`B has the log up to entry ${length}, and Ann's client ${isAccepted ? "accepts" : "refuses"} its answer.`);
+    story.say(
+      `B has the log up to entry ${length}, and Ann's client ${isAccepted ? "accepts" : "refuses"} its answer.`,
+    );
     const missed = replies.find(([, position]) => position > length);
-    if (isAccepted && missed) story.broken(`Entry ${missed[1]}, which Ann ${missed[0]} before, has vanished from her screen.`);
+    if (isAccepted && missed)
+      story.broken(`Entry ${missed[1]}, which Ann ${missed[0]} before, has vanished from her screen.`);
     if (!isAccepted && !missed) story.unanswered("B has all that Ann has written or read, yet she gets no answer.");
   };
 
@@ -43,7 +50,12 @@ const replyKinds = ["wrote", "read"] as const;
 const stories = replyKinds
   .flatMap((first): Reply[][] => [
     [[first, 10]],
-    ...replyKinds.flatMap((second) => [8, 11].map((position): Reply[] => [[first, 10], [second, position]])),
+    ...replyKinds.flatMap((second) =>
+      [8, 11].map((position): Reply[] => [
+        [first, 10],
+        [second, position],
+      ]),
+    ),
   ])
   .flatMap((replies) => [9, 10, 11].map((length) => readAtBackup(replies, length)));
 
@@ -53,10 +65,19 @@ export default grading.exercise({
   exports: ["createSession"],
   harm: { stories },
   hints: [
-{ text: "How much of the log must a replica have before it may answer? One number is enough to remember that.", checks: ["new client", "own writes", "older state"] },
-{ text: "Writes and reads can raise that number. What must happen when a late reply brings a lower position?", checks: ["own writes", "older state", "late reply"] },
+    {
+      text: "How much of the log must a replica have before it may answer? One number is enough to remember that.",
+      checks: ["new client", "own writes", "older state"],
+    },
+    {
+      text: "Writes and reads can raise that number. What must happen when a late reply brings a lower position?",
+      checks: ["own writes", "older state", "late reply"],
+    },
     "Keep one number inside `createSession`. `wrote` and `read` raise it with `Math.max`, and `accepts` returns whether the position is at least that number.",
-{ text: "Each session needs its own memory, and `accepts` must not change it. Positions are numbers of any size.", checks: ["two clients"] },
+    {
+      text: "Each session needs its own memory, and `accepts` must not change it. Positions are numbers of any size.",
+      checks: ["two clients"],
+    },
   ],
   difference:
     "The reference solution keeps one number for both guarantees. With one number for each, a client could ask for only one of them.",

@@ -166,9 +166,18 @@ export default grading.exercise({
   exports: ["createRing"],
   imports: ["hashUnit", "hash53"],
   hints: [
-{ text: "Give each machine 100 or more places on a circle (its virtual nodes). They must depend only on its name: hashUnit(`${node}/${place}`) for place 0, 1, 2 and so on.", checks: ["order of `nodes`", "fullest machine", "new machine", "removed machine"] },
-{ text: "Sort the places. A key belongs to the first place after its own hash. If there is no such place, the circle wraps around, and the key belongs to the very first place.", checks: ["every key has", "new machine"] },
-{ text: "For more copies, continue around the circle and skip machines that are already in the list. If two places have the same hash, let the names decide, not the order of `nodes`.", checks: ["copies are on", "order of `nodes`"] },
+    {
+      text: "Give each machine 100 or more places on a circle (its virtual nodes). They must depend only on its name: hashUnit(`${node}/${place}`) for place 0, 1, 2 and so on.",
+      checks: ["order of `nodes`", "fullest machine", "new machine", "removed machine"],
+    },
+    {
+      text: "Sort the places. A key belongs to the first place after its own hash. If there is no such place, the circle wraps around, and the key belongs to the very first place.",
+      checks: ["every key has", "new machine"],
+    },
+    {
+      text: "For more copies, continue around the circle and skip machines that are already in the list. If two places have the same hash, let the names decide, not the order of `nodes`.",
+      checks: ["copies are on", "order of `nodes`"],
+    },
   ],
   difference:
     "The reference solution is a ring with 128 places for each machine and a binary search. Rendezvous hashing sorts the machines by a hash of name and key. It has the same properties in three lines, but computes a hash for every machine and key.",

@@ -109,10 +109,19 @@ export default grading.exercise({
   stateless: true,
   exports: ["shards", "arrivals"],
   hints: [
-{ text: "For `shards`, make an empty list for each machine first. Then go through the keys once, and put each into the list of its machine.", checks: ["shards returns", "without keys", "only once"] },
-{ text: "When machines are added, any key may move to a new machine. When machines are removed, only their own keys move, so call `place` only for those.", checks: ["machines are added", "machines are removed", "stays the same", "keys that may move"] },
+    {
+      text: "For `shards`, make an empty list for each machine first. Then go through the keys once, and put each into the list of its machine.",
+      checks: ["shards returns", "without keys", "only once"],
+    },
+    {
+      text: "When machines are added, any key may move to a new machine. When machines are removed, only their own keys move, so call `place` only for those.",
+      checks: ["machines are added", "machines are removed", "stays the same", "keys that may move"],
+    },
     "For `arrivals`, go through the lists of the machines whose keys may move. That means every machine if some are added, only the removed machines if some are removed, and none otherwise. A key belongs in the result if `place` returns a different machine from the one that has it.",
-{ text: "Build new lists for the result. Methods such as `sort`, `splice` and `push` change the list on which they are called.", checks: ["does not change"] },
+    {
+      text: "Build new lists for the result. Methods such as `sort`, `splice` and `push` change the list on which they are called.",
+      checks: ["does not change"],
+    },
   ],
   difference:
     "When machines are added, the reference solution calls `place` for every key. Databases avoid that: a key always stays in its shard, and only whole shards move, a few thousand in all.",

@@ -75,10 +75,19 @@ export default grading.exercise({
   stateless: true,
   exports: ["rebalance"],
   hints: [
-{ text: "How many slots should each machine have? If the slots cannot be divided evenly, some machines get one more. Which machines should get the extra slot, so that as few slots as possible move?", checks: ["cannot be divided", "always even"] },
-{ text: "Each machine keeps its slots, up to its share. All other slots move to machines that have less than their share.", checks: ["new machine", "removed machine", "is replaced", "machines are the same", "always even"] },
+    {
+      text: "How many slots should each machine have? If the slots cannot be divided evenly, some machines get one more. Which machines should get the extra slot, so that as few slots as possible move?",
+      checks: ["cannot be divided", "always even"],
+    },
+    {
+      text: "Each machine keeps its slots, up to its share. All other slots move to machines that have less than their share.",
+      checks: ["new machine", "removed machine", "is replaced", "machines are the same", "always even"],
+    },
     "A share is floor(slots / machines). The remainder says how many machines get one more: choose those that have the most slots now. Go through the slots twice: first each machine keeps slots until it has its share, then the remaining slots go to machines with room.",
-{ text: "Copy a list before you sort or change it, and keep nothing from one call to the next.", checks: ["same arguments"] },
+    {
+      text: "Copy a list before you sort or change it, and keep nothing from one call to the next.",
+      checks: ["same arguments"],
+    },
   ],
   difference:
     "The reference solution only counts slots. A real system also considers how large and how busy each slot is, keeps the replicas of a slot on different machines, and moves a few slots at a time.",

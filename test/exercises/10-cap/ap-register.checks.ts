@@ -131,11 +131,23 @@ export default grading.exercise({
   stateless: true,
   exports: ["createReplica"],
   hints: [
-{ text: "Two texts alone do not show which of them is newer. Besides the text, what must each replica store and pass on to the others?", checks: ["another replica reads", "a write replaces"] },
-{ text: "A counter that grows with each write is a good start. After a replica hears of counter 7, its next write needs 8 or more.", checks: ["a write replaces", "five replicas"] },
-{ text: "Two replicas may reach the same counter. Then something else must decide, in the same way everywhere.", checks: ["two concurrent", "five replicas"] },
+    {
+      text: "Two texts alone do not show which of them is newer. Besides the text, what must each replica store and pass on to the others?",
+      checks: ["another replica reads", "a write replaces"],
+    },
+    {
+      text: "A counter that grows with each write is a good start. After a replica hears of counter 7, its next write needs 8 or more.",
+      checks: ["a write replaces", "five replicas"],
+    },
+    {
+      text: "Two replicas may reach the same counter. Then something else must decide, in the same way everywhere.",
+      checks: ["two concurrent", "five replicas"],
+    },
     "Store `{ counter, writer, text }`, and return it from `tell`. A write takes the counter plus 1 and the replica's own name. `hear` adopts all three fields if the incoming counter is higher, or if the counters are equal and the incoming writer's name sorts later.",
-{ text: "Keep the text inside `createReplica`, so that each replica has its own. `read` returns it, or null before any write.", checks: ["at once and by itself"] },
+    {
+      text: "Keep the text inside `createReplica`, so that each replica has its own. `read` returns it, or null before any write.",
+      checks: ["at once and by itself"],
+    },
   ],
   difference:
     "The reference solution keeps only one text. It could also keep both of two concurrent writes, and choose one of them in `read`.",

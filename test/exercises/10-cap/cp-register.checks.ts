@@ -70,12 +70,17 @@ const lastLamp =
     const benIsTold = kind === "value" ? `that the stock is ${JSON.stringify(value)}` : `“${kind}”`;
     story.say(`Ben hears from ${arrivals(replying)}, and is told ${benIsTold}.`);
 
-    if (annIsTold === "done" && value === 1) story.broken("Ann was told that the last lamp is hers, yet Ben is offered it afterwards.");
-    else if (annIsTold === "refused" && value === 0) story.broken("Ann was told that her purchase was refused, yet it has taken the last lamp.");
+    if (annIsTold === "done" && value === 1)
+      story.broken("Ann was told that the last lamp is hers, yet Ben is offered it afterwards.");
+    else if (annIsTold === "refused" && value === 0)
+      story.broken("Ann was told that her purchase was refused, yet it has taken the last lamp.");
     else if (kind === "value" && value !== 0 && value !== 1) story.broken("Ben reads a stock that was never written.");
-    else if (annIsTold !== "done" && isMajority([...confirming], [...all])) story.unanswered("A majority has confirmed Ann's purchase, but she never learns that it is done.");
-    else if (kind !== "value" && isMajority([...replying], [...all])) story.unanswered("A majority has replied, but Ben does not get the stock.");
-    else if (annIsTold !== "refused" && asked === "") story.unanswered("No replica will ever store Ann's purchase, but she never learns that.");
+    else if (annIsTold !== "done" && isMajority([...confirming], [...all]))
+      story.unanswered("A majority has confirmed Ann's purchase, but she never learns that it is done.");
+    else if (kind !== "value" && isMajority([...replying], [...all]))
+      story.unanswered("A majority has replied, but Ben does not get the stock.");
+    else if (annIsTold !== "refused" && asked === "")
+      story.unanswered("No replica will ever store Ann's purchase, but she never learns that.");
   };
 
 const sales: readonly Sale[] = [
@@ -102,14 +107,39 @@ export default grading.exercise({
     },
   },
   hints: [
-{ text: "Count different replicas, not replies, and compare with the number of all replicas.", checks: ["without a majority", "a write is done", "told the truth"] },
-{ text: "For `read`: two majorities always share a replica. So which value in a majority's replies is at least as new as the last write that was done?", checks: ["newest value"] },
-{ text: "For `write`: a replica may have stored the value even if its confirmation was lost. When is it certain that no replica has it?", checks: ["neither done nor refused"] },
+    {
+      text: "Count different replicas, not replies, and compare with the number of all replicas.",
+      checks: ["without a majority", "a write is done", "told the truth"],
+    },
+    {
+      text: "For `read`: two majorities always share a replica. So which value in a majority's replies is at least as new as the last write that was done?",
+      checks: ["newest value"],
+    },
+    {
+      text: "For `write`: a replica may have stored the value even if its confirmation was lost. When is it certain that no replica has it?",
+      checks: ["neither done nor refused"],
+    },
     'Count with a `Set` of names: a majority is more than half of `replicas`. `read` returns the value with the highest version, whatever the value is, or "refused". `write` returns "done" with a majority, "refused" if no replica was asked, and otherwise "unknown".',
-{ text: "A write is done only if more than half of all replicas have confirmed it. Exactly half is too few, a repeated confirmation counts once, and it does not matter how many were asked.", checks: ["neither done nor refused", "told the truth"], when: /got .*done/ },
-{ text: "A majority is enough: more than half of `replicas`. The others need not answer, and the replies to a read need not agree.", checks: ["newest value", "a write is done"], when: /got .*(refused|unknown)/ },
-{ text: "This read changes nothing, so its effect is never unknown. What can the client be told instead?", checks: ["without a majority"], when: /got .*unknown/ },
-{ text: "Only the version says which reply is the newest. That version may be 0, and its value may be `0`, `\"\"`, `false` or `null`.", checks: ["told the truth"], when: /expected .*value.*got/ },
+    {
+      text: "A write is done only if more than half of all replicas have confirmed it. Exactly half is too few, a repeated confirmation counts once, and it does not matter how many were asked.",
+      checks: ["neither done nor refused", "told the truth"],
+      when: /got .*done/,
+    },
+    {
+      text: "A majority is enough: more than half of `replicas`. The others need not answer, and the replies to a read need not agree.",
+      checks: ["newest value", "a write is done"],
+      when: /got .*(refused|unknown)/,
+    },
+    {
+      text: "This read changes nothing, so its effect is never unknown. What can the client be told instead?",
+      checks: ["without a majority"],
+      when: /got .*unknown/,
+    },
+    {
+      text: 'Only the version says which reply is the newest. That version may be 0, and its value may be `0`, `""`, `false` or `null`.',
+      checks: ["told the truth"],
+      when: /expected .*value.*got/,
+    },
   ],
   difference:
     'The reference solution never returns "unknown" for a read: a read changes nothing, so the client can simply ask again.',
@@ -220,7 +250,8 @@ export default grading.exercise({
         });
         return [["read", all, twice(replies)]];
       },
-      expected: ([name, all, first, second]) => name === "write" ? rule.write(all, first, second) : rule.read(all, first),
+      expected: ([name, all, first, second]) =>
+        name === "write" ? rule.write(all, first, second) : rule.read(all, first),
       call: (answer, [[name, ...args]]) => told(answer.call(name, ...(args as unknown as Data[]))),
       describe: ([[name, ...args]]) => `${name}(${args.map((one) => JSON.stringify(one)).join(", ")})`,
     }),

@@ -29,9 +29,18 @@ export default grading.exercise({
   kind: "break",
   exports: ["schedule"],
   hints: [
-{ text: "A read is stale only if the write had ended before the read began. When does Ann's write end?", checks: ["already replaced"] },
-{ text: "First Ann's three moves: she sends, her request arrives at A, A's reply arrives at Ann. Then the same three moves for Ben and C.", checks: ["already replaced", "at most"] },
-{ text: "Look at the first move that is not possible. A message can arrive only after it was sent, and `nth` counts each pair of sender and receiver separately, from 1.", checks: ["every move"] },
+    {
+      text: "A read is stale only if the write had ended before the read began. When does Ann's write end?",
+      checks: ["already replaced"],
+    },
+    {
+      text: "First Ann's three moves: she sends, her request arrives at A, A's reply arrives at Ann. Then the same three moves for Ben and C.",
+      checks: ["already replaced", "at most"],
+    },
+    {
+      text: "Look at the first move that is not possible. A message can arrive only after it was sent, and `nth` counts each pair of sender and receiver separately, from 1.",
+      checks: ["every move"],
+    },
   ],
   difference:
     "The reference solution has six moves, three for each client. A's messages to B and C are still on their way in the end.",

@@ -10,7 +10,12 @@ export const edits: Edit[] = [
     replace: [["backupsNeeded: 1", "backupsNeeded: 2"]],
     shows: /Ann has no answer.*no promise is broken/,
   },
-  { invited: "failover-explained", cell: "failover-run", replace: [['choice("C"', 'choice("B"']], shows: /B, has her write/ },
+  {
+    invited: "failover-explained",
+    cell: "failover-run",
+    replace: [['choice("C"', 'choice("B"']],
+    shows: /B, has her write/,
+  },
   {
     invited: "card",
     cell: "fenced",

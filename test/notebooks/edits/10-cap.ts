@@ -14,6 +14,16 @@ export const edits: Edit[] = [
     replace: [['return "error"', "return yield* availableRead()"]],
     shows: /consistentRead +buys the lamp +in stock after 60 ms +✗/,
   },
-  { invited: "limit-explained", cell: "cut-the-cable", replace: [["slider(100", "slider(0"]], shows: /refuses, although its copy says £40/ },
-  { invited: "summary-text", cell: "summary-code", replace: [["node.first(1,", "node.first(2,"]], shows: /availableWrite +done after \d+ ms +sold out +✗/ },
+  {
+    invited: "limit-explained",
+    cell: "cut-the-cable",
+    replace: [["slider(100", "slider(0"]],
+    shows: /refuses, although its copy says £40/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["node.first(1,", "node.first(2,"]],
+    shows: /availableWrite +done after \d+ ms +sold out +✗/,
+  },
 ];

@@ -14,7 +14,8 @@ export const story: Story = {
   claims: [
     [
       /(\w+) asks the primary, (\w+), to store “(\w+)”\./,
-      ({ all }, who, whom, value) => all("send", "write").some(({ node, to, message }) => node === who && to === whom && message.value === value),
+      ({ all }, who, whom, value) =>
+        all("send", "write").some(({ node, to, message }) => node === who && to === whom && message.value === value),
     ],
     [
       /(\w+) adds “(\w+)” to its log, and sends copies to ([^.]+)\./,
@@ -22,9 +23,10 @@ export const story: Story = {
     ],
     [/It tells (\w+) “done” at once\./, (seen, whom) => receivers(seen, "ok").includes(whom)],
     [
-      /(\w+) adds “(\w+)” to its log, and confirms that to (\w+)\./,
+      /(\w+) adds “(\w+)” to its log, and confirms it to (\w+)\./,
       (seen, who, value, whom) =>
-        seen.state(who).log.slice(seen.stateBefore(who).log.length).includes(value) && receivers(seen, "ok").includes(whom),
+        seen.state(who).log.slice(seen.stateBefore(who).log.length).includes(value) &&
+        receivers(seen, "ok").includes(whom),
     ],
     [
       /([^.]+) (?:has|have) confirmed the write, so (\w+) tells (\w+) “done”\./,
@@ -36,7 +38,9 @@ export const story: Story = {
     [
       /The copy for (\w+) is still on its way\./,
       ({ all }, whom) =>
-        all("send", "append").some(({ id, to }) => to === whom && [...all("deliver"), ...all("lose")].every((end) => end.id !== id)),
+        all("send", "append").some(
+          ({ id, to }) => to === whom && [...all("deliver"), ...all("lose")].every((end) => end.id !== id),
+        ),
     ],
     [
       /The operator tells (\w+) to take over, without looking at any log\./,
@@ -58,13 +62,21 @@ export const story: Story = {
     [/Ann has no answer\./, (seen) => !isDone(seen)],
     [/No backup is acting as the primary\./, ({ state }) => !state("B")?.isPrimary && !state("C")?.isPrimary],
     [/The new primary, (\w+), is down\./, (seen, who) => wasPromoted(seen, who) && seen.state(who) === null],
-    [/The new primary, (\w+), has her write\./, ({ state }, who) => state(who).isPrimary && state(who).log.includes("red")],
+    [
+      /The new primary, (\w+), has her write\./,
+      ({ state }, who) => state(who).isPrimary && state(who).log.includes("red"),
+    ],
     [
       /The new primary, (\w+), lacks her write, (?:(so it is lost)|but no promise is broken)\./,
-      (seen, who, lost) => seen.state(who).isPrimary && !seen.state(who).log.includes("red") && isDone(seen) === Boolean(lost),
+      (seen, who, lost) =>
+        seen.state(who).isPrimary && !seen.state(who).log.includes("red") && isDone(seen) === Boolean(lost),
     ],
   ],
-  opposites: [["has her", "lacks her"], ["so it is lost", "but no promise is broken"], ["crashes", "restarts"]],
+  opposites: [
+    ["has her", "lacks her"],
+    ["so it is lost", "but no promise is broken"],
+    ["crashes", "restarts"],
+  ],
   guards: ["save"],
   edits: [
     ["backupsNeeded: 1,", "backupsNeeded: 0,"],

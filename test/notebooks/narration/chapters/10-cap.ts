@@ -6,7 +6,8 @@ type Event = Seen["event"];
 
 const sentIn = ({ step }: Seen): Event => step.find(({ kind }) => kind === "send");
 const amountOf = ({ all }: Seen, reply: Event): number =>
-  all("send", "withdraw").find(({ node, message }) => node === reply.to && message.id === reply.message.id).message.pounds;
+  all("send", "withdraw").find(({ node, message }) => node === reply.to && message.id === reply.message.id).message
+    .pounds;
 const acts = ({ event }: Seen, who: string): boolean => who === "It" || who === event.node;
 
 function copyIs({ event, state, stateBefore }: Seen, verb: string, pounds: string): boolean {
@@ -52,9 +53,12 @@ export const story: Story = {
     [
       /(\w+) has had no answer for (\d+) ms, and must decide alone\./,
       ({ event, all, at }, who, ms) =>
-        event.kind === "timer" && event.node === who &&
+        event.kind === "timer" &&
+        event.node === who &&
         all("send", "deduct").some(
-          (call) => call.node === who && Math.round(at - call.at) === +ms &&
+          (call) =>
+            call.node === who &&
+            Math.round(at - call.at) === +ms &&
             !all("deliver", "ok").some(({ node, message }) => node === who && message.id === call.message.id),
         ),
     ],
@@ -69,19 +73,26 @@ export const story: Story = {
     [
       /(\w+) refuses(?:(: its copy says only)|, although its copy says) £(\d+)\./,
       (seen, who, only, pounds) =>
-        acts(seen, who) && sentIn(seen).message.result === "refused" && copyIs(seen, "says", pounds) &&
+        acts(seen, who) &&
+        sentIn(seen).message.result === "refused" &&
+        copyIs(seen, "says", pounds) &&
         amountOf(seen, sentIn(seen)) > +pounds === Boolean(only),
     ],
     [
       /The branches have paid out £(\d+) of £100, so £(\d+) (is left|was paid twice)\./,
-      (seen, paid, rest, how) => paidOut(seen) === +paid && (how === "is left" ? +paid + +rest === 100 : +rest > 0 && +paid - +rest === 100),
+      (seen, paid, rest, how) =>
+        paidOut(seen) === +paid && (how === "is left" ? +paid + +rest === 100 : +rest > 0 && +paid - +rest === 100),
     ],
     [
       /(\w+)'s copy is wrong: it says £(\d+)\./,
       (seen, who, pounds) => seen.state(who).balance === +pounds && +pounds + paidOut(seen) !== 100,
     ],
   ],
-  opposites: [["agrees", "declines"], ["falls to", "says"], ["is left", "was paid twice"]],
+  opposites: [
+    ["agrees", "declines"],
+    ["falls to", "says"],
+    ["is left", "was paid twice"],
+  ],
   guards: ["save"],
   edits: [
     ["slider(100", "slider(0"],

@@ -47,6 +47,7 @@ export type { Narration } from "./draw/narration/narrate";
 export type * from "./draw/narration/narrator";
 export { tell } from "./draw/narration/tell";
 export { raftElectionNarrator } from "./narrators/raft-election";
+export { bankTransfersNarrator, twoPhaseCommitNarrator } from "./narrators/two-phase-commit";
 export { show } from "./draw/show";
 export { spaceTime } from "./draw/space-time";
 export type { SpaceTimeOptions } from "./draw/space-time";

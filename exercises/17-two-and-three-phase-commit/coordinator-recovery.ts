@@ -9,6 +9,7 @@
  *   that transaction are deleted.
  *
  * The coordinator crashed. It starts again with this log and nothing else: the votes that it had received are lost.
+ * Unlike the coordinator of the chapter's summary, it does not ask for them again.
  *
  * - `recover(log)` returns `{ save, tell }`: records that it first adds to its log, and messages `{ to, transaction,
  *   outcome }` that it then sends, in any order. Tell each participant that has not acknowledged the outcome, and tell

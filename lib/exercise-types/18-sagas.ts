@@ -25,8 +25,8 @@ export interface OrderSagaAnswer {
 /** An orchestrator's whole state for its order. `step` is the index of the current step, from 0. */
 export type OrderProgress = { direction: "forward" | "back" | "done" | "compensated"; step: number };
 
-/** The `out` that an orchestrator's handlers get. */
-export type OrchestratorOut = Out<{ kind: "Do" | "Undo" }, never, OrderProgress>;
+/** The `out` that an orchestrator's handlers get. `Do` means `perform`, and `Undo` means `compensate`. */
+export type OrchestratorOut = Out<{ kind: "perform" | "compensate" | "Do" | "Undo" }, never, OrderProgress>;
 
 /** An answer to `18-sagas/resumable-orchestrator`. */
 export interface ResumableOrchestrator {

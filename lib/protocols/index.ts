@@ -40,6 +40,7 @@ export type {
   Speech,
 } from "./messaging/causal-broadcast";
 export type { Intention, Outcome, Votes } from "./commit/atomic-commitment";
+export { bankTransfers } from "./commit/bank-transfers";
 export { bully } from "./election/bully";
 export type { BullyMessage, BullyOptions, BullyState } from "./election/bully";
 export { byzantine } from "./byzantine/byzantine";

@@ -8,8 +8,8 @@ const steps: SagaStep[] = ["create", "reserve", "charge", "ship"];
 
 function ask({ direction, step }: OrderProgress, out: OrchestratorOut): void {
   const service = steps[step];
-  if (direction === "forward" && service !== undefined) out.send(service, { kind: "Do" });
-  if (direction === "back" && service !== undefined) out.send(service, { kind: "Undo" });
+  if (direction === "forward" && service !== undefined) out.send(service, { kind: "perform" });
+  if (direction === "back" && service !== undefined) out.send(service, { kind: "compensate" });
 }
 
 function goOn(progress: OrderProgress, out: OrchestratorOut): void {
@@ -21,13 +21,13 @@ export function woke(progress: OrderProgress, out: OrchestratorOut): void {
   goOn(progress, out);
 }
 
-export function heard(progress: OrderProgress, service: SagaStep, stands: Deed, out: OrchestratorOut): void {
+export function heard(progress: OrderProgress, service: SagaStep, answer: Deed, out: OrchestratorOut): void {
   if (steps[progress.step] !== service) return;
   if (progress.direction === "forward") {
-    if (stands === "done") progress.step += 1;
+    if (answer === "done") progress.step += 1;
     else Object.assign(progress, { direction: "back", step: progress.step - 1 });
     if (progress.step === steps.length) progress.direction = "done";
-  } else if (progress.direction === "back" && stands === "undone") progress.step -= 1;
+  } else if (progress.direction === "back" && answer === "undone") progress.step -= 1;
   // A late answer to the step says nothing about its compensation.
   else return;
   if (progress.step < 0) progress.direction = "compensated";

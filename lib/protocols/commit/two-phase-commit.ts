@@ -22,7 +22,7 @@
  * "Concurrency control and recovery in database systems", 1987, section 7.4.
  * Simplified: there is one transaction, begun when the coordinator first boots, and its work is not shown; a
  * participant that crashes before its vote has lost that work and aborts; a read-only participant is not treated apart;
- * a participant asks only the coordinator, not the other participants (there is no cooperative termination).
+ * a participant asks only the coordinator, not the other participants (`bank-transfers.ts` adds that).
  */
 import { ownField } from "../../model/data";
 import type { NodeId, Out, Protocol } from "../../protocol";

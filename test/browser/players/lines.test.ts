@@ -84,8 +84,6 @@ describe.for(["server", "site"])("on a %s", (place) => {
   test("the blocked participant", async () => {
     const [{ page, context, faults }, count] = await Promise.all([opened(commit), countOfBlocked()]);
     const cell = cellOf(page, "blocked");
-    await scrollTo(cell.locator(".outputs"));
-    await buttonOf(cell, "Play or change this run").click();
     await showCode(cell);
     expect(await compareSteps(cell, count)).toBe(count.ran.size);
     expect(faults).toEqual([]);

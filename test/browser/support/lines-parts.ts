@@ -106,11 +106,11 @@ export const countOfElection = (): Promise<PlainCount> =>
   }));
 
 export const countOfBlocked = (): Promise<PlainCount> =>
-  plainCount(({ crash, twoPhaseCommit }) => ({
-    protocol: twoPhaseCommit(),
+  plainCount(({ bankTransfers, crash, twoPhaseCommit }) => ({
+    protocol: bankTransfers(twoPhaseCommit()),
     network: { latencyMs: 10 },
-    faults: [crash("C", { atMs: 15 })],
-    untilMs: 450,
+    faults: [crash("C", { atMs: 55 })],
+    untilMs: 480,
   }));
 
 export const panelOf = (place: Locator): Locator => place.getByRole("group", { name: "The code of this step" });

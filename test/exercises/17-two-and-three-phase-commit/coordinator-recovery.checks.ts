@@ -91,10 +91,24 @@ export default grading.exercise({
   stateless: true,
   exports: ["recover", "inquired"],
   hints: [
-    'If any participant was told "commit", which record must be in the log?',
-    "A transaction has begun and is not decided. Its votes are lost. Can any participant have committed it? Can the coordinator still commit it?",
-    "A participant may ask about a transaction that was decided long ago, even about one that has ended. Its outcome is still the one in the log.",
+    { text: 'If any participant was told "commit", which record must be in the log?', checks: ["at any moment"] },
+    {
+      text: "A transaction has begun and is not decided. Its votes are lost. Can any participant have committed it? Can the coordinator still commit it?",
+      checks: ["without a decision"],
+    },
+    {
+      text: "A participant may ask about a transaction that was decided long ago, even about one that has ended. Its outcome is still the one in the log.",
+      checks: ["an inquiry"],
+    },
     'The outcome is "commit" if the log has a commit for exactly this transaction, and otherwise "abort". For each transaction that has begun but not ended, send its outcome to every participant that has not yet acknowledged that outcome.',
+    {
+      text: "Records of different transactions are mixed in the log. A decision or an acknowledgement counts only for its own transaction.",
+      checks: ["sent again", "at any moment"],
+    },
+    {
+      text: "After `ended`, every participant has the outcome. Nothing is left to save or to send.",
+      checks: ["left alone"],
+    },
   ],
   difference:
     "The reference solution saves an abort that it decides during the recovery. It could leave that out: without a commit in the log, the answer is abort anyway.",
@@ -162,12 +176,10 @@ export default grading.exercise({
           begun("T2", "P1"),
           line("abort", "T2"),
         ];
-        const asked = ["T1", "T2", "T9"].map((transaction) => inquired(answer, log, transaction));
-        grading.expectEqual(
-          [...asked, inquired(answer, [], "T1")],
-          ["commit", "abort", "abort", "abort"],
-          "the answers about T1 (committed and ended), T2 (aborted) and T9 (not in the log), and about T1 with an empty log",
-        );
+        grading.expectEqual(inquired(answer, log, "T1"), "commit", "the answer about T1, which committed and ended");
+        grading.expectEqual(inquired(answer, log, "T2"), "abort", "the answer about T2, which aborted");
+        grading.expectEqual(inquired(answer, log, "T9"), "abort", "the answer about T9, which is not in the log");
+        grading.expectEqual(inquired(answer, [], "T1"), "abort", "the answer about T1 when the log is empty");
       },
       largeCase(answer) {
         const log = Array.from({ length: 600 }, (_, index) => [

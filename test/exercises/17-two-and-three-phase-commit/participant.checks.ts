@@ -1,6 +1,7 @@
 /** Judges `17-two-and-three-phase-commit/participant`: each rule by itself, then every run with a crash of the participant. */
 import { grading, twoPhaseCommitWith } from "distlab";
-import type { Data, ParticipantOut, ParticipantPhase, ParticipantRules, ParticipantState } from "distlab";
+import type { ParticipantOut, ParticipantPhase, ParticipantRules, ParticipantState } from "distlab";
+import { participantRule, participantStories } from "../commit-stories";
 
 type Participant = { phase: ParticipantPhase };
 
@@ -34,9 +35,9 @@ function savedBeforeSaying({ effects }: Tried): string {
 }
 
 /** The votes among them. Other messages do no harm. */
-const votes = ({ sent }: Tried): Data =>
+const votes = ({ sent }: Tried): string[] =>
   sent.flatMap(({ message }) =>
-    (message as { kind: string }).kind === "Vote" ? [(message as { yes: boolean }).yes] : [],
+    (message as { kind: string }).kind === "Vote" ? [(message as { yes: boolean }).yes ? "yes" : "no"] : [],
   );
 
 /** What is on disk after an abort before any yes. An empty disk says the same: after a crash it leads to an abort. */
@@ -45,8 +46,22 @@ function savedAfterLeaving({ saved }: Tried): string {
   return last?.record ?? "abort";
 }
 
-/** The learner's participant in the library's two-phase commit, which looks after the timers. */
-function commitWith(answer: grading.Answer) {
+const expectPhase = ({ state }: Tried, phase: string, when: string): void =>
+  grading.expectEqual(state.phase, phase, `its phase ${when}`);
+
+const expectVote = (tried: Tried, vote: string, when: string): void =>
+  grading.expectEqual(votes(tried).join(", ") || "none", vote, `its votes ${when}`);
+
+function expectAcknowledged(tried: Tried, outcome: string, when: string): void {
+  expectPhase(tried, outcome, when);
+  grading.expectTrue(says(tried, "Acknowledgement"), `it sends no Acknowledgement ${when}`);
+}
+
+/**
+ * The learner's participant in the library's two-phase commit, which looks after the timers.
+ * @param waitsOn whether a timeout can also follow the decision
+ */
+function commitWith(answer: grading.Answer, { wavers = false, waitsOn = false } = {}) {
   const rules = {
     asked: answer.handler<ParticipantRules["asked"]>("asked"),
     told: answer.handler<ParticipantRules["told"]>("told"),
@@ -54,14 +69,19 @@ function commitWith(answer: grading.Answer) {
   };
   return twoPhaseCommitWith({
     prepare(state: ParticipantState, yes, out, { coordinator, retryMs }) {
-      rules.asked(state, yes, coordinator, out as unknown as ParticipantOut);
+      rules.asked(
+        state,
+        wavers && state.phase !== "working" ? !yes : yes,
+        coordinator,
+        out as unknown as ParticipantOut,
+      );
       out.cancelTimer("prepare");
       if (state.phase === "prepared") out.setTimer("inquire", [retryMs, retryMs]);
     },
     decision(state, outcome, out, { coordinator }) {
       rules.told(state, outcome, coordinator, out as unknown as ParticipantOut);
       out.cancelTimer("prepare");
-      out.cancelTimer("inquire");
+      if (!waitsOn) out.cancelTimer("inquire");
     },
     participantTimeout(state, _timer, out, { coordinator, retryMs }) {
       rules.waited(state, coordinator, out as unknown as ParticipantOut);
@@ -79,11 +99,62 @@ export default grading.exercise({
   kind: "write",
   stateless: true,
   exports: ["asked", "told", "waited", "restarted"],
+  harm: {
+    stories: participantStories((answer, wavers) => commitWith(answer, { wavers, waitsOn: true })),
+    rule: participantRule,
+  },
   hints: [
-    "For each message that you send, ask: what will the coordinator do because of it? Will the participant still know after a crash what it said?",
-    "With its yes, a participant gives up the right to abort. Before that, it may abort at any time.",
-    "After an acknowledgement the coordinator may forget the transaction. So save the outcome before you acknowledge it.",
+    {
+      text: "For each message that you send, ask: what will the coordinator do because of it? Will the participant still know after a crash what it said?",
+      checks: ["a yes still", "in every run"],
+    },
+    {
+      text: "With its yes, a participant gives up the right to abort. Before that, it may abort at any time.",
+      checks: ["waits too long"],
+    },
+    {
+      text: "After an acknowledgement the coordinator may forget the transaction. So save the outcome before you acknowledge it.",
+      checks: ["acknowledged every time"],
+      when: /saved/,
+    },
     'Change the phase, save it, and only then send. A participant that has voted repeats its vote if it is asked again. After a yes, `waited` does nothing but send an Inquiry. Acknowledge every outcome, even a repeated one. After a crash with nothing saved, the phase is "abort".',
+    {
+      text: 'Line 6 comes before line 7: set the phase to "prepared" and save it, and only then send the yes.',
+      checks: ["a yes still"],
+      when: /saved|phase/,
+    },
+    {
+      text: 'A participant that is working and can commit sends one vote: `{ kind: "Vote", yes: true }`.',
+      checks: ["a yes still"],
+      when: /^its votes/,
+    },
+    {
+      text: 'If `canCommit` is false, the transaction can never commit. Vote no, and move to "abort" at once (line 6).',
+      checks: ["a no is"],
+    },
+    {
+      text: 'A request can arrive twice, or after an abort or a commit. `canCommit` matters only while the phase is "working". Later, leave the record alone, and vote by it (line 7).',
+      checks: ["asked again"],
+    },
+    {
+      text: "A prepared participant may neither commit nor abort alone, and the coordinator may not know that it waits. Send an Inquiry.",
+      checks: ["waits too long", "waiting does not"],
+      when: /after a yes/,
+    },
+    { text: "`waited` is also called after a commit or an abort. A decision is final.", checks: ["waiting does not"] },
+    {
+      text: "The decision can arrive before the request to vote, and it is repeated if an acknowledgement is lost. Adopt it unless you have one, and acknowledge it every time (line 8).",
+      checks: ["acknowledged every time"],
+    },
+    {
+      text: "With nothing saved, the crash has destroyed the work, so the participant must never vote yes (line 9).",
+      checks: ["continues from"],
+      when: /"nothing" saved/,
+    },
+    {
+      text: "A saved promise or decision still holds after a restart: other nodes may have acted on it.",
+      checks: ["continues from"],
+    },
   ],
   difference:
     "The reference solution also saves an abort if the participant has not voted yes, although an empty disk would mean the same. And after a commit it does not reply to a coordinator that asks for a vote again.",
@@ -94,12 +165,9 @@ export default grading.exercise({
       hint: "Suppose the participant crashes right after its vote. What does it know after the restart?",
       run(answer) {
         const tried = asked(answer, "working");
-        grading.expectEqual(votes(tried), [true], "the votes that it sends when it is asked and can commit");
-        grading.expectEqual(
-          [tried.state.phase, savedBeforeSaying(tried)],
-          ["prepared", "prepared"],
-          "its phase, and what was saved when it sent its yes",
-        );
+        expectVote(tried, "yes", "when it is asked and can commit");
+        expectPhase(tried, "prepared", "after its yes");
+        grading.expectEqual(savedBeforeSaying(tried), "prepared", "what was saved when it sent its yes");
       },
     }),
     grading.example({
@@ -108,11 +176,9 @@ export default grading.exercise({
       hint: "Can the transaction still commit after this vote?",
       run(answer) {
         const no = asked(answer, "working", false);
-        grading.expectEqual(
-          [votes(no), no.state.phase, savedAfterLeaving(no)],
-          [[false], "abort", "abort"],
-          "its votes, its phase and what it has saved, when it cannot commit",
-        );
+        expectVote(no, "no", "when it cannot commit");
+        expectPhase(no, "abort", "after its no");
+        grading.expectEqual(savedAfterLeaving(no), "abort", "what is saved after its no");
       },
     }),
     grading.example({
@@ -123,20 +189,14 @@ export default grading.exercise({
         for (const canCommit of [false, true]) {
           const when = `when it is asked again and canCommit is ${canCommit}`;
           const yes = asked(answer, "prepared", canCommit);
-          grading.expectEqual(
-            [votes(yes), yes.state.phase],
-            [[true], "prepared"],
-            `votes and phase after a yes, ${when}`,
-          );
+          expectVote(yes, "yes", `after a yes, ${when}`);
+          expectPhase(yes, "prepared", `after a yes, ${when}`);
           const no = asked(answer, "abort", canCommit);
-          grading.expectEqual(
-            [votes(no), no.state.phase],
-            [[false], "abort"],
-            `votes and phase after an abort, ${when}`,
-          );
+          expectVote(no, "no", `after an abort, ${when}`);
+          expectPhase(no, "abort", `after an abort, ${when}`);
           const done = asked(answer, "commit", canCommit);
-          const keeps = done.state.phase === "commit" && !(votes(done) as boolean[]).includes(false);
-          grading.expectTrue(keeps, `after a commit it votes no or changes its phase, ${when}`);
+          expectPhase(done, "commit", `after a commit, ${when}`);
+          grading.expectTrue(!votes(done).includes("no"), `it votes no after a commit, ${when}`);
           const { record } = (done.saved.at(-1) ?? { record: "commit" }) as { record: string };
           grading.expectEqual(record, "commit", `what is saved after a commit, ${when}`);
         }
@@ -148,17 +208,12 @@ export default grading.exercise({
       hint: "In this phase, can the other nodes have committed?",
       run(answer) {
         const free = waited(answer, "working");
-        grading.expectEqual(
-          [free.state.phase, savedAfterLeaving(free)],
-          ["abort", "abort"],
-          "its phase and what it has saved, when it waited and was never asked",
-        );
+        expectPhase(free, "abort", "when it has waited and was never asked");
+        grading.expectEqual(savedAfterLeaving(free), "abort", "what is saved when it has waited and was never asked");
         const bound = waited(answer, "prepared");
-        grading.expectEqual(
-          [bound.state.phase, says(bound, "Inquiry"), (votes(bound) as boolean[]).includes(false)],
-          ["prepared", true, false],
-          "its phase, whether it sends an Inquiry, and whether it votes no, when it waited after a yes",
-        );
+        expectPhase(bound, "prepared", "when it has waited after a yes");
+        grading.expectTrue(says(bound, "Inquiry"), "it sends no Inquiry when it has waited after a yes");
+        grading.expectTrue(!votes(bound).includes("no"), "it votes no when it has waited after a yes");
       },
     }),
     grading.example({
@@ -170,11 +225,8 @@ export default grading.exercise({
         for (const outcome of ["commit", "abort"] as const) {
           const { state, saved } = waited(answer, outcome);
           const onDisk = (saved.at(-1) as { record?: string } | undefined)?.record ?? outcome;
-          grading.expectEqual(
-            [state.phase, onDisk],
-            [outcome, outcome],
-            `its phase and what is saved, when it waits after ${outcome}`,
-          );
+          grading.expectEqual(state.phase, outcome, `its phase when it has waited after "${outcome}"`);
+          grading.expectEqual(onDisk, outcome, `what is saved when it has waited after "${outcome}"`);
         }
       },
     }),
@@ -185,36 +237,27 @@ export default grading.exercise({
       run(answer) {
         for (const outcome of ["commit", "abort"] as const) {
           const tried = told(answer, "prepared", outcome);
-          grading.expectEqual(
-            [tried.state.phase, savedBeforeSaying(tried), says(tried, "Acknowledgement")],
-            [outcome, outcome, true],
-            `its phase, what was saved before its reply, and whether it acknowledges, when it is told "${outcome}"`,
-          );
-          const again = told(answer, outcome, outcome);
-          grading.expectEqual(
-            [again.state.phase, says(again, "Acknowledgement")],
-            [outcome, true],
-            `its phase, and whether it acknowledges, when it is told "${outcome}" again`,
-          );
+          expectAcknowledged(tried, outcome, `when it is told "${outcome}"`);
+          grading.expectEqual(savedBeforeSaying(tried), outcome, `what was saved when it acknowledged "${outcome}"`);
+          expectAcknowledged(told(answer, outcome, outcome), outcome, `when it is told "${outcome}" again`);
         }
-        const early = told(answer, "working", "abort");
-        grading.expectEqual(
-          [early.state.phase, says(early, "Acknowledgement")],
-          ["abort", true],
-          'its phase, and whether it acknowledges, when it is told "abort" before it was asked to vote',
-        );
+        expectAcknowledged(told(answer, "working", "abort"), "abort", 'when it is told "abort" before its vote');
       },
     }),
     grading.example({
       name: "after a crash it continues from what it saved",
       points: 1,
       hint: "With this record on its disk, what may the participant have told the coordinator before the crash?",
-      run: (answer) =>
-        grading.expectEqual(
-          ["nothing", "prepared", "commit", "abort"].map((record) => answer.call("restarted", record)),
-          ["abort", "prepared", "commit", "abort"],
-          'its phases after a crash, with "nothing", "prepared", "commit" and "abort" saved',
-        ),
+      run(answer) {
+        for (const record of ["prepared", "commit", "abort", "nothing"]) {
+          const phase = record === "nothing" ? "abort" : record;
+          grading.expectEqual(
+            answer.call("restarted", record),
+            phase,
+            `its phase after a crash with "${record}" saved`,
+          );
+        }
+      },
     }),
     grading.exhaustive({
       name: "in every run with a crash, no two nodes decide differently, and every node can still decide in the end",

@@ -1,28 +1,27 @@
 /**
  * A participant of two-phase commit.
  *
- * Write four rules for a database that takes part in two-phase commit. `participant.phase` is `working` before the
- * vote, `prepared` after a yes, and `commit` or `abort` once the participant knows the outcome.
+ * Write lines 6 to 9 of the chapter's summary, for one transaction. No participant may commit while another aborts,
+ * and none may wait longer than it must. `participant.phase` is the summary's record, in memory; it is "working" while
+ * there is none.
  *
- * - `asked`: the coordinator asks for a vote, and `canCommit` says whether this database is able to commit. Vote with
- *   `out.send(coordinator, { kind: "Vote", yes })`. A participant that votes against the commit aborts immediately. If
- *   it is asked again, its phase decides the vote, not `canCommit`: yes if it is `prepared`, no if it is `abort`. After
- *   a commit it need not reply.
- * - `told`: the coordinator announces the outcome, which is final. Reply with `{ kind: "Acknowledgement" }` every time.
- * - `waited`: no message has arrived for a long time. This can happen in any phase. If the participant has not voted
- *   yet, it aborts. (It may then also vote no.) If it has voted yes and does not know the outcome, send `{ kind:
- *   "Inquiry" }`.
- * - `restarted`: after a crash. Return the phase in which the participant continues. `record` is what it saved last, or
- *   `"nothing"`. Work that was done before the vote is lost in a crash, and cannot be repeated.
+ * - `asked` handles Prepare. `canCommit` says whether the rows are free and the change is allowed at this moment. Vote
+ *   with `out.send(coordinator, { kind: "Vote", yes })`.
+ * - `told` handles Finish. Its answer is `{ kind: "Acknowledgement" }`, after which the coordinator may forget the
+ *   transaction.
+ * - `waited` handles a timeout, which can come in any phase. It does one thing more than the summary: a participant in
+ *   doubt asks the coordinator for the decision, with `{ kind: "Inquiry" }`.
+ * - `restarted` returns the phase after a crash. `record` is what was saved last, or "nothing". Here a crash always
+ *   loses the work of a transaction that is not yet prepared.
  *
- * Save with `out.save({ record: participant.phase })`. A participant that aborts before it has voted yes need not save
- * that. The participant may crash between any two of your lines, and messages may arrive late, twice or never. You need
- * no timers.
+ * Change `participant.phase` yourself, and save it with `out.save({ record: participant.phase })`. The participant may
+ * crash between any two of your lines, and messages may arrive late, twice or never. You need no timers or locks.
  *
  * Try it: `npx distlab check 17-two-and-three-phase-commit/participant`, or the Check button on the page.
  */
-import type { NodeId, ParticipantOut, ParticipantPhase } from "distlab";
+import type { NodeId, ParticipantOut } from "distlab";
 
+type ParticipantPhase = "working" | "prepared" | "commit" | "abort";
 type Participant = { phase: ParticipantPhase };
 
 export function asked(participant: Participant, canCommit: boolean, coordinator: NodeId, out: ParticipantOut): void {

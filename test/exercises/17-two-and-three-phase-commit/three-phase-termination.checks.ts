@@ -47,10 +47,20 @@ export default grading.exercise({
   stateless: true,
   exports: ["silence", "terminate"],
   hints: [
-    "Go through the phases. If one node is in this phase, which outcome can no node have reached, not even a crashed one?",
-    "A precommitted node must not commit alone: an uncertain node would decide without knowing of the precommit.",
-    "If the next node in line is silent too, the node after it takes over.",
+    {
+      text: "Go through the phases. If one node is in this phase, which outcome can no node have reached, not even a crashed one?",
+      checks: ["one node's phase", "every combination"],
+    },
+    {
+      text: "A precommitted node must not commit alone: an uncertain node would decide without knowing of the precommit.",
+      checks: ["with precommitted", "up to three"],
+    },
+    { text: "If the next node in line is silent too, the node after it takes over.", checks: ["any leader"] },
     '`silence`: the node after `leader` in `members` takes over, and the others ask it. `terminate`: follow a known commit or abort; otherwise "precommit" if any node is precommitted, and "abort" if none is.',
+    {
+      text: "Every node must choose the same successor without a message. They all know the order of `members`.",
+      checks: ["coordinator is silent"],
+    },
   ],
   difference: "In the reference solution, a node that has not voted yet aborts alone. It needs no new leader for that.",
   checks: [

@@ -34,9 +34,22 @@ export default grading.exercise({
   kind: "break",
   exports: ["schedule"],
   hints: [
-    "A node that takes over asks only the nodes after it, and assumes that silent nodes have crashed. The order is C, P1, P2.",
-    "P1 must vote and then abort. Its timer `silence` makes it take over, and its timer `replies` makes it decide from what it knows.",
-    "C needs both votes and its own timer to commit. It sends P2 three messages: CanCommit, PreCommit, Decision. Which of them must arrive?",
+    {
+      text: "A node that takes over asks only the nodes after it, and assumes that silent nodes have crashed. The order is C, P1, P2.",
+      checks: ["one participant commits"],
+    },
+    {
+      text: "P1 must vote and then abort. Its timer `silence` makes it take over, and its timer `replies` makes it decide from what it knows.",
+      checks: ["one participant commits"],
+    },
+    {
+      text: "C needs both votes and its own timer to commit. It sends P2 three messages: CanCommit, PreCommit, Decision. Which of them must arrive?",
+      checks: ["one participant commits", "at most"],
+    },
+    {
+      text: "Look at the first move that is not possible. A message can arrive only after it was sent, and `nth` counts each pair of sender and receiver separately, from 1.",
+      checks: ["every move"],
+    },
   ],
   difference: "The reference solution has eight moves, and no schedule has fewer.",
   checks: [

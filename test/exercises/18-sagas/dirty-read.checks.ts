@@ -59,9 +59,22 @@ export default grading.exercise({
   kind: "break",
   exports: ["schedule"],
   hints: [
-    "Both orders are created, and then both ask for the bicycle. The order that gets it must go on to the carrier, be refused there, and be undone.",
-    "A request and its answer are two moves. After `reserve`, the first order goes to `charge`, then to `ship`, and then back to `charge` to undo the payment.",
-    "The last move is the third message to `reserve`, which undoes the reservation. Bob's order needs only one more thing before that: its request must reach `reserve`.",
+    {
+      text: "Both orders are created, and then both ask for the bicycle. The order that gets it must go on to the carrier, be refused there, and be undone.",
+      checks: ["an order is refused"],
+    },
+    {
+      text: "A request and its answer are two moves. After `reserve`, the first order goes to `charge`, then to `ship`, and then back to `charge` to undo the payment.",
+      checks: ["an order is refused"],
+    },
+    {
+      text: "The last move is the third message to `reserve`, which undoes the reservation. Bob's order needs only one more thing before that: its request must reach `reserve`.",
+      checks: ["an order is refused", "at most"],
+    },
+    {
+      text: "Look at the first move that is not possible. A message can arrive only after it was sent, and `nth` counts each pair of sender and receiver separately, from 1.",
+      checks: ["every move"],
+    },
   ],
   difference: "The reference solution has fourteen moves, and no schedule has fewer.",
   checks: [

@@ -150,9 +150,22 @@ export default grading.exercise({
   stateless: true,
   exports: ["next"],
   hints: [
-    "First find out the direction. Was any step refused or undone, or is any step being undone? Then the order has turned back.",
-    "On the way back, three kinds of steps need work: steps that are `done`; steps that are still `asked`; and, if `impatient` is true, steps that are `undoing`.",
-    "If an answer has been missing for too long, look at the step. Only a step before the pivot turns the order back.",
+    {
+      text: "First find out the direction. Was any step refused or undone, or is any step being undone? Then the order has turned back.",
+      checks: ["a refusal turns", "every combination"],
+    },
+    {
+      text: "On the way back, three kinds of steps need work: steps that are `done`; steps that are still `asked`; and, if `impatient` is true, steps that are `undoing`.",
+      checks: ["before the pivot", "does not end", "300 orders"],
+    },
+    {
+      text: "If an answer has been missing for too long, look at the step. Only a step before the pivot turns the order back.",
+      checks: ["from the pivot"],
+    },
+    {
+      text: "Going forward, find the first step that is not `done`. If it is `unknown`, ask for it; if there is none, the order has ended.",
+      checks: ["goes forward"],
+    },
   ],
   difference:
     "The reference solution undoes all steps at once. If one compensation depends on another, undo them one by one, the last step first.",

@@ -131,10 +131,23 @@ export default grading.exercise({
   stateless: true,
   exports: ["place", "relay", "confirmed", "consume"],
   hints: [
-    "If two changes must happen together or not at all, write them with one `out.save`.",
-    "An order leaves the outbox when it is confirmed, not when it is sent.",
-    "A confirmation may be lost. What does the shop do then? And what must the warehouse answer?",
+    {
+      text: "If two changes must happen together or not at all, write them with one `out.save`.",
+      checks: ["being placed", "in every run"],
+    },
+    {
+      text: "An order leaves the outbox when it is confirmed, not when it is sent.",
+      checks: ["the relay sends", "a confirmed order"],
+    },
+    {
+      text: "A confirmation may be lost. What does the shop do then? And what must the warehouse answer?",
+      checks: ["the warehouse packs", "lost and repeated"],
+    },
     "Assign new lists and records, such as `producer.placed = [...producer.placed, order]`, and save once, before you send. `relay` sends the whole outbox every time, and `consume` confirms every copy of an order.",
+    {
+      text: "A confirmation may be late or repeated. Remove only the order that it names, and save that.",
+      checks: ["a confirmed order", "any order and"],
+    },
   ],
   difference:
     "In the reference solution only the relay sends orders. If `place` also sends the order, after saving it, the warehouse hears of it sooner.",

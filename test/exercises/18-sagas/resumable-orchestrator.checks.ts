@@ -10,6 +10,7 @@ import type {
   SagaOrchestratedOptions,
   SagaStep,
 } from "distlab";
+import { hasEnded, orchestratorRule, orchestratorStories, requestName } from "../saga-stories";
 
 const at = (direction: OrderProgress["direction"], step: number): OrderProgress => ({ direction, step });
 
@@ -31,7 +32,8 @@ function woke(answer: grading.Answer, progress: OrderProgress) {
 
 type Tried = ReturnType<typeof waited>;
 
-const said = ({ sent }: Tried): Data => sent.map(({ to, message }) => `${(message as { kind: string }).kind} ${to}`);
+const said = ({ sent }: Tried): Data =>
+  sent.map(({ to, message }) => `${requestName((message as { kind: string }).kind)} ${to}`);
 
 /** What is on disk when the first service is asked. */
 function savedBeforeAsking({ effects }: Tried): Data {
@@ -42,20 +44,22 @@ function savedBeforeAsking({ effects }: Tried): Data {
 }
 
 const lineText = ({ direction, step }: OrderProgress): string =>
-  direction === "forward" || direction === "back" ? `${direction}, step ${step}` : direction;
+  direction === "forward" || direction === "back"
+    ? `going ${direction} at ${sagaSteps[step] ?? "no service"} (step ${step})`
+    : direction;
 
 /** What a line makes the orchestrator ask. */
 const questionOf = ({ direction, step }: OrderProgress): string | undefined => {
-  if (direction === "forward") return `Do ${sagaSteps[step]}`;
-  return direction === "back" ? `Undo ${sagaSteps[step]}` : undefined;
+  if (direction === "forward") return `perform ${sagaSteps[step]}`;
+  return direction === "back" ? `compensate ${sagaSteps[step]}` : undefined;
 };
 
 /** Requests that change nothing: the step that it waits for, and what is settled already. */
 const isHarmless = ({ direction, step }: OrderProgress, text: string): boolean =>
   sagaSteps.some((service, place) =>
     direction === "forward"
-      ? place <= step && text === `Do ${service}`
-      : direction === "back" && place >= step && text === `Undo ${service}`,
+      ? place <= step && text === `perform ${service}`
+      : direction === "back" && place >= step && text === `compensate ${service}`,
   );
 
 /** What it asks of the service that it waits for. */
@@ -81,14 +85,11 @@ function expectLine(tried: Tried, before: OrderProgress, allowed: readonly Order
   const lines = allowed.map(lineText);
   const now = lineText(tried.state);
   const expected = lines.join(", or ");
-  grading.expectTrue(lines.includes(now), `${when}: expected progress ${expected}, got ${now}`, {
-    expected,
-    happened: now,
-  });
+  grading.expectTrue(lines.includes(now), `${when}: the order should then be ${expected}, but it is ${now}`);
   const question = questionOf(tried.state);
   const asked = said(tried) as string[];
   const other = asked.find((text) => !isHarmless(tried.state, text));
-  grading.expectTrue(other === undefined, `${when}: it asks "${other}", but its progress is now ${now}`);
+  grading.expectTrue(other === undefined, `${when}: it asks "${other}", but the order is ${now}`);
   if (now === lineText(before)) return;
   grading.expectTrue(question === undefined || asked.includes(question), `${when}: it does not ask "${question}"`);
   const saved = (
@@ -113,7 +114,6 @@ function openFor(answer: grading.Answer): readonly OrderProgress[] {
 }
 
 const order = "order-1";
-const ended = ({ direction }: OrderProgress): boolean => direction === "done" || direction === "compensated";
 
 /** The learner's orchestrator among the library's services. */
 function sagaWith(answer: grading.Answer, options: SagaOrchestratedOptions): SagaOrchestrated {
@@ -127,12 +127,13 @@ function sagaWith(answer: grading.Answer, options: SagaOrchestratedOptions): Sag
   const act = (progress: OrderProgress, out: Out, rule: (progress: OrderProgress, within: OrchestratorOut) => void) => {
     const next = { ...progress };
     const within = {
-      send: (to: string, { kind }: { kind: "Do" | "Undo" }) => out.send(to, { kind, order }),
+      send: (to: string, { kind }: Parameters<OrchestratorOut["send"]>[1]) =>
+        out.send(to, { kind: kind === "perform" ? "Do" : kind === "compensate" ? "Undo" : kind, order }),
       save: ({ direction, step }: OrderProgress) =>
         out.save({ orders: { [order]: { direction, step, silent: 0 } }, books: null }),
     };
     rule(next, within as unknown as OrchestratorOut);
-    if (ended(next)) out.cancelTimer("retry");
+    if (hasEnded(next)) out.cancelTimer("retry");
     else out.setTimer("retry", [200, 200]);
     return { [order]: { direction: next.direction, step: next.step, silent: 0 } };
   };
@@ -150,7 +151,7 @@ function sagaWith(answer: grading.Answer, options: SagaOrchestratedOptions): Sag
     onMessage(state, message, from, out) {
       if (state.role === "service") return library.onMessage(state, message, from, out);
       const { direction, step } = state.orders[order]!;
-      if (message.kind !== "Stands" || ended({ direction, step })) return;
+      if (message.kind !== "Stands" || hasEnded({ direction, step })) return;
       state.orders = act({ direction, step }, out, (progress, within) =>
         rules.heard(progress, from as SagaStep, message.deed, within),
       );
@@ -167,10 +168,54 @@ export default grading.exercise({
   kind: "write",
   stateless: true,
   exports: ["woke", "heard", "waited"],
+  harm: { stories: orchestratorStories, rule: orchestratorRule },
   hints: [
-    "Write one function that saves `progress` and sends the corresponding request. Call it whenever `progress` has changed.",
-    "For each answer, ask two questions. Is it from the service that you are waiting for? Does it fit the direction?",
-    "If a service is silent, start undoing with *its* step, not the previous one: the service may have carried out the step.",
+    {
+      text: "Write one function that saves `progress` and sends the corresponding request. Call it whenever `progress` has changed.",
+      checks: ["moves on", "at any moment", "in every run"],
+    },
+    {
+      text: "For each answer, ask two questions. Is it from the service that you are waiting for? Does it fit the direction?",
+      checks: ["late and repeated"],
+    },
+    {
+      text: "If a service is silent, start undoing with *its* step, not the previous one: the service may have carried out the step.",
+      checks: ["is silent before"],
+    },
+    {
+      text: "Save every change of `progress` before the request that follows from it (line 5): also when you turn back, on the way back, and at the end.",
+      checks: [
+        "moves on",
+        "is silent before",
+        "after a refusal",
+        "is asked again until",
+        "late and repeated",
+        "it asks again",
+      ],
+      when: /saved/,
+    },
+    {
+      text: 'After a refusal, compensate every earlier step, last first, down to step 0 (line 6). Each "undone" leads to the next request, and the last one to "compensated".',
+      checks: ["after a refusal"],
+    },
+    {
+      text: "A silent carrier may have shipped the parcel, and the pivot cannot be compensated. Keep asking it (line 3).",
+      checks: ["is asked again until"],
+      when: /silent/,
+    },
+    {
+      text: 'When the pivot is done, no step is left: the direction becomes "done" (line 4).',
+      checks: ["is asked again until"],
+    },
+    {
+      text: "`woke` gets the saved progress. Leave it as it is, and repeat the request that belongs to it, which depends on the direction. An order that has ended needs none.",
+      checks: ["it asks again"],
+      when: /after a start/,
+    },
+    {
+      text: 'A compensation may be lost, and must succeed in the end. Stay at its step, and ask again until the service answers "undone" (line 6).',
+      checks: ["it asks again"],
+    },
   ],
   difference: "The reference solution also saves when it starts, though nothing has changed then.",
   checks: [
@@ -227,7 +272,7 @@ export default grading.exercise({
         expectLine(silent, before, [before], "ship has been silent for too long");
         grading.expectEqual(
           mainRequest(silent, before),
-          ["Do ship"],
+          ["perform ship"],
           "the requests when ship has been silent for too long",
         );
         expectLine(heard(answer, before, "ship", "done"), before, [at("done", 4)], 'ship answers "done"');
@@ -246,7 +291,7 @@ export default grading.exercise({
             const answers =
               before.direction === "back" ? (["done", "undone", "refused"] as const) : (["done"] as const);
             for (const stands of answers) {
-              const when = `at ${lineText(before)}, ${service} answers "${stands}"`;
+              const when = `while the orchestrator waits for the answer to "${questionOf(before)}", "${stands}" arrives from ${service}`;
               expectLine(heard(answer, before, service, stands), before, following(before, service, stands), when);
               tried += 1;
             }
@@ -264,19 +309,23 @@ export default grading.exercise({
           grading.expectEqual(
             mainRequest(woke(answer, before), before),
             [questionOf(before)!],
-            `the requests after a start at ${lineText(before)}`,
+            `the requests after a start, ${lineText(before)}`,
           );
           if (before.direction === "forward") continue;
           const again = waited(answer, before);
-          expectLine(again, before, [before], `${sagaSteps[before.step]} does not answer Undo`);
+          expectLine(again, before, [before], `${sagaSteps[before.step]} does not answer a request to compensate`);
           grading.expectEqual(
             mainRequest(again, before),
             [questionOf(before)!],
-            `the requests after a long wait at ${lineText(before)}`,
+            `the requests after a long wait, ${lineText(before)}`,
           );
         }
-        const ends = [at("done", 4), at("compensated", -1)].map((progress) => said(woke(answer, progress)));
-        grading.expectEqual(ends, [[], []], "the requests after a start with an order that is done, or compensated");
+        for (const end of [at("done", 4), at("compensated", -1)])
+          grading.expectEqual(
+            said(woke(answer, end)),
+            [],
+            `the requests after a start with an order that is ${end.direction}`,
+          );
       },
     }),
     grading.example({
@@ -301,11 +350,13 @@ export default grading.exercise({
             (run.states[service] as unknown as { books: { left: number } }).books.left;
           const line = (run.states["saga"] as unknown as { orders: { [order: string]: OrderProgress } }).orders[order]!;
           const when = `after a crash that follows effect ${effects} of event ${event}`;
-          grading.expectTrue(ended(line), `six seconds ${when}, the order has not ended: ${lineText(line)}`);
+          grading.expectTrue(hasEnded(line), `six seconds ${when}, the order has not ended: ${lineText(line)}`);
+          const [stock, euros] = line.direction === "done" ? [99, 70] : [100, 100];
+          grading.expectEqual(left("reserve"), stock, `the stock ${when}, when the order is ${line.direction}`);
           grading.expectEqual(
-            [left("reserve"), left("charge")],
-            line.direction === "done" ? [99, 70] : [100, 100],
-            `the stock and the money that are left ${when}, when the order is ${line.direction}`,
+            left("charge"),
+            euros,
+            `the euros on the card ${when}, when the order is ${line.direction}`,
           );
           if (line.direction === "done") done += 1;
         }

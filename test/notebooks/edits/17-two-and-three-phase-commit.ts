@@ -21,7 +21,12 @@ export const edits: Edit[] = [
     ],
     shows: /P1\.finish +70 +50 +✗[^]*pounds in all: 120 +✗/,
   },
-  { invited: "two-worlds", cell: "blocked", replace: [["slider(15,", "slider(25,"]], shows: /P1 decides commit/ },
+  {
+    invited: "two-worlds",
+    cell: "blocked",
+    replace: [["atMs: 55", "atMs: 55, restartAtMs: 300"]],
+    shows: /P1 and P2 have aborted transfer 2/,
+  },
   {
     invited: "saved-nothing",
     cell: "fast-vote",
@@ -32,7 +37,7 @@ export const edits: Edit[] = [
   {
     invited: "summary-text",
     cell: "summary-code",
-    replace: [["yield* node.local((_, out) => out.save({ decision }));", ""]],
+    replace: [["out.save({ log }); // the commit point", ""]],
     run: "summary-check",
     shows: /^a commit is saved by C, and promised by all +✗/m,
   },

@@ -5,7 +5,7 @@ export const edits: Edit[] = [
     invited: "backwards",
     cell: "refused",
     replace: [['choice("ship",', 'choice("reserve",']],
-    shows: /^(?![^]*saga → charge)[^]*reserve → saga +ok result refused/,
+    shows: /^(?![^]*takes 30 euros)[^]*The warehouse has refused/,
   },
   {
     invited: "opposite",

@@ -1,5 +1,6 @@
 /** Subjects that commit, call or process something across several services. */
 import {
+  bankTransfers,
   consumerGroup,
   dnsPlans,
   fencedLease,
@@ -30,6 +31,12 @@ export const services: { readonly [name: string]: Subject } = {
       presume: random.pick(["nothing", "abort"] as const),
       votes: random.pick(votes),
     }),
+    attack: during(400),
+  }),
+  bankTransfers: (random) => ({
+    protocol: bankTransfers(
+      twoPhaseCommit({ presume: random.pick(["nothing", "abort"] as const), votes: random.pick(votes) }),
+    ),
     attack: during(400),
   }),
   threePhaseCommit: (random) => ({

@@ -1,0 +1,74 @@
+/** What the narrator of the saga may say, and how a reader makes Ann pay for nothing. */
+import type { Story } from "../chapters";
+import type { Claim, Seen } from "../oracle";
+
+const changes = ({ event, state, stateBefore }: Seen, node: string, by: number) =>
+  event.node === node && state(node).left - stateBefore(node).left === by;
+const requestOf = ({ step }: Seen) => step.find(({ kind }) => kind === "send");
+
+/** A service's step and its compensation, each with what it adds to the supply. */
+const effects: readonly (readonly [words: string, node: string, by: number])[] = [
+  ["The order desk opens an order", "create", -1],
+  ["The order desk cancels an order", "create", 1],
+  ["The warehouse reserves a bicycle", "reserve", -1],
+  ["The warehouse puts a bicycle back in stock", "reserve", 1],
+  ["The bank takes 30 euros from Ann's card", "charge", -30],
+  ["The bank refunds 30 euros", "charge", 30],
+  ["The carrier ships a bicycle", "ship", -1],
+];
+
+export const story: Story = {
+  cell: "refused",
+  claims: [
+    [
+      /The orchestrator (begins Ann's order|restarts), and asks (.+) to perform its step\./,
+      (seen, how, who) =>
+        seen.event.kind === "start" &&
+        seen.at > 0 === (how === "restarts") &&
+        requestOf(seen).to === seen.node(who) &&
+        requestOf(seen).message.kind === "perform",
+    ],
+    ...effects.map(([words, node, by]): Claim => [
+      new RegExp(`Asked (again )?to (\\w+) its step, ${words}(?:, and commits at once)?\\.`),
+      (seen, again, kind) =>
+        changes(seen, node, by) &&
+        seen.event.message.kind === kind &&
+        Boolean(again) === seen.all("deliver", kind).filter((one) => one.node === node).length > 1,
+    ]),
+    [
+      /(.+) refuses its step\./,
+      (seen, who) => changes(seen, seen.node(who), 0) && requestOf(seen).message.result === "refused",
+    ],
+    [
+      /(.+) has refused its step, so the orchestrator turns back\. It first asks (.+) to compensate\./,
+      (seen, who, next) =>
+        seen.event.from === seen.node(who) &&
+        seen.event.message.result === "refused" &&
+        requestOf(seen).to === seen.node(next) &&
+        requestOf(seen).message.kind === "compensate",
+    ],
+    [
+      /In the end, Ann pays (-?\d+) euros and gets (\d+) bicycles?\. (?:No step is|Still) in effect(?:: (.+?))?\./,
+      ({ state, all }, euros, bicycles, steps) => {
+        const booksOf = (node: string) => state(node) ?? all("save").findLast((one) => one.node === node)?.saved;
+        const taken = (node: string) => 100 - (booksOf(node)?.left || 100);
+        const inEffect = ["create", "reserve", "charge", "ship"].filter((node) => taken(node) > 0);
+        return taken("charge") === +euros && taken("ship") === +bicycles && inEffect.join(", ") === (steps ?? "");
+      },
+    ],
+  ],
+  opposites: [
+    ["perform", "compensate"],
+    ["opens", "cancels"],
+    ["crashes", "restarts"],
+  ],
+  guards: ["save"],
+  edits: [
+    ["[...toUndo].reverse()", "toUndo"],
+    ["books.left += books.amount;", ""],
+    ['choice("ship",', 'choice("none",'],
+    ['choice("ship",', 'choice("charge",'],
+  ],
+  vary: (seed) => (seed % 3 === 0 ? {} : { untilMs: 2500 }),
+  solution: [{ stop: /takes 30 euros/, click: /^done .*from (?:the )?(?:bank|charge)/, choose: "is lost" }],
+};

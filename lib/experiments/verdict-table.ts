@@ -331,6 +331,16 @@ function valueText(value: Data | undefined): string {
   return fields.map(([name, field]) => `${name}: ${formatCompactData(field, 120)}`).join("; ");
 }
 
+/** A measure may pass on the null of a node that is down, which a test of the result's fields cannot read. */
+function testValue(test: (value: Data) => unknown, value: Data): unknown {
+  try {
+    return test(value);
+  } catch (error) {
+    if (value === null) return false;
+    throw error;
+  }
+}
+
 /** Whether a result is expected. One that could not be read never is. As in a property, a sentence says what is wrong. */
 function judgeValue(
   value: Data | undefined,
@@ -338,7 +348,7 @@ function judgeValue(
 ): Pick<Finding, "holds" | "text"> {
   const answer: unknown =
     value !== undefined &&
-    (typeof expected === "function" ? expected(value) : expected.some((one) => sameData(one, value)));
+    (typeof expected === "function" ? testValue(expected, value) : expected.some((one) => sameData(one, value)));
   if (isAccepted(answer)) return { holds: true, text: "right" };
   return { holds: false, text: typeof answer === "string" && answer !== "" ? `wrong: ${answer}` : "wrong" };
 }

@@ -52,6 +52,9 @@ const otherNames: { readonly [field: string]: readonly string[] } = {
   to: ["target", "destination", "dest", "dst", "receiver"],
 };
 
+/** Logs also use these names for a serial number, a result, a URL or the caller, so they do not overturn a pass. */
+const ambiguousNames = new Set(["n", "value", "path", "account", "from"]);
+
 /** Whether a model tells keys apart, or describes one object. */
 type Scope = "keys" | "one object";
 
@@ -126,7 +129,9 @@ function refuseMisnamed(
   { check }: Reading,
 ): void {
   const misnamed = misfits.filter(({ renames }) => renames.length > 0);
-  if (misnamed.length === 0) return;
+  const isTelling = ([given]: Misfit["renames"][number]): boolean => verdict === "violation" || !ambiguousNames.has(given);
+  const telling = misnamed.find(({ renames }) => renames.some(isTelling));
+  if (telling === undefined) return;
   const renamed = [...history];
   for (const { index, renames } of misnamed) {
     const fields = fieldsOf(history[index]!);
@@ -134,7 +139,7 @@ function refuseMisnamed(
     renamed[index] = { ...history[index]!, operation: { ...fields, ...added } };
   }
   if ([verdict, "unknown"].includes(check(renamed).verdict)) return;
-  const { index, renames } = misnamed[0]!;
+  const { index, renames } = telling;
   const [given, needed] = [renames.map(([name]) => name), renames.map(([, name]) => name)];
   throw new RangeError(
     `${named(history, index)} lacks ${quoted(needed)}, and ignoring ${quoted(given)} changes the verdict. ` +

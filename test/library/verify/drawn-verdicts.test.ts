@@ -198,3 +198,9 @@ test("endings have one verdict above them", () => {
   const table = verdictTable(endings(system, { crashes: 1 }, measures[0]!), { expected: [1] });
   expect(String(table)).toMatch(/^✗ 1 of 2 endings is wrong\s+possible endings/);
 });
+
+test("a null that the test of endings cannot read is wrong", () => {
+  const ends = endings(system, {}, (): { count: number } | null => null);
+  const expected = (row: { count: number } | null): boolean => row!.count === 1;
+  expect(String(verdictTable(ends, { expected }))).toMatch(/null +✗ wrong/);
+});

@@ -78,6 +78,18 @@ test("extra fields, a null that is left out and a model of one's own pass withou
     expect([verdict, remarks]).toEqual(["linearizable", undefined]);
 });
 
+test.each<[keyof typeof models, string, Call[]]>([
+  ["counter", "n", [[{ kind: "increment", n: 7 }, 1]]],
+  ["keyValue", "path", [write({ value: 1, path: "/set" }), read(1, { path: "/get" })]],
+  ["keyValue", "account", [write({ value: 1, account: "ann" }), read(1, { account: "bob" })]],
+  ["compareAndSet", "from", [[{ kind: "compareAndSet", value: 1, from: "ann" }, true]]],
+])("%s: a pass stands beside the field %s, with a remark", (name, field, calls) => {
+  expect(checkLinearizable(inTurn(...calls), models[name]() as HistoryModel)).toMatchObject({
+    verdict: "linearizable",
+    remarks: [expect.stringContaining(`has \`${field}\`, which the model ignores`)],
+  });
+});
+
 test("historyOf says what it takes", () => {
   expect(() => historyOf([] as never)).toThrow("the trace of a run");
 });

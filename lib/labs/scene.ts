@@ -2,7 +2,7 @@
  * The types that define a lab: a stage has test scenarios (`LabTrial`), and each scenario turns a seed into the nodes,
  * faults and rules of one run (`LabScene`).
  */
-import type { AnyProtocol, Data, Millis, NodeId, World } from "../protocol";
+import type { AnyProtocol, Data, Millis, NodeId, Operation, World } from "../protocol";
 import type { LiveRun, NetworkOptions, Random, Run } from "../sim";
 import type { LabStep, LabStory } from "./story/story";
 
@@ -32,6 +32,8 @@ export interface LabProblem {
   readonly sentence: string;
   /** The value that the violation is about, such as an order's id. The storyboard follows it. */
   readonly about?: Data;
+  /** The earlier operation of the history that the violation contradicts. A long run's storyboard shows its reply. */
+  readonly contradicts?: Operation;
   /** The time up to which the run is shown. Only a `wholeRun` rule sets it. */
   readonly atMs?: Millis;
   /** The rule could not be decided within its limits. The run then counts neither for nor against the answer. */

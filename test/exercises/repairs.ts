@@ -23,6 +23,7 @@ type Visit<Asked = Request> = {
 
 /** A client's request. `result` and `returned` are missing until it is answered. */
 type Call<Asked> = {
+  readonly client: string;
   readonly operation: Asked;
   readonly result?: Data;
   readonly invoked: number;
@@ -345,6 +346,82 @@ function aroundLongFault<Asked extends Request>(
   return { ...sceneOf(repair, { ...outage, services, visits, faults, calmAtMs }), needsAllFaults: true };
 }
 
+/** Both servers work on each request. One stalls halfway, and crashes, or goes on when the other has finished. */
+function stalledTwin<Asked extends Request>(repair: Repair<Asked>, { random, shrinkable }: LabDraw): LabScene {
+  const services = repair.services(random);
+  const rounds = [1, 1001, 2001].map((atMs) => ({
+    atMs,
+    server: random.pick(serversOf(repair)),
+    stallsAtMs: atMs + 40 + random.index(80),
+    crashes: random.chance(0.5),
+  }));
+  const visits = shrinkable(
+    named(
+      rounds.flatMap(({ atMs }, index) => [
+        ...wavesAt(repair, random, [atMs], index + 1).map((visit) => ({ ...visit, patienceMs: 1 })),
+        ...auditAt(repair, atMs + 850, index + 1),
+      ]),
+    ),
+  );
+  const faults = (run: LiveRun): void => {
+    for (const { server, stallsAtMs: atMs, crashes } of rounds) {
+      run.inject(linkFault(server, Object.keys(services), { atMs, untilMs: atMs + 40, latencyMs: [400, 600] }));
+      if (crashes) run.inject(crash(server, { atMs: atMs + 40, restartAtMs: atMs + 300 }));
+    }
+  };
+  return sceneOf(repair, { services, visits, faults, calmAtMs: 3000 });
+}
+
+/** One server gets the replies of some services late, while the other goes on. Its clients wait for it. */
+function laggingServer<Asked extends Request>(repair: Repair<Asked>, { random, shrinkable }: LabDraw): LabScene {
+  const services = repair.services(random);
+  const [slow = "A", fast = "B"] = random.shuffled(serversOf(repair));
+  const names = Object.keys(services);
+  const late = random.pick([names, ...names.map((name) => [name])]);
+  const lagMs = random.pick([4000, 7000]);
+  const calmAtMs = 2 * lagMs + 1000;
+  const visits = shrinkable(
+    named(
+      [
+        ...auditAt(repair, 1, 1),
+        ...wavesAt(repair, random, [500]).map((visit, index) => (index === 0 ? { ...visit, to: fast } : visit)),
+        ...auditAt(repair, 900, 1),
+      ].map((visit) => ({ ...visit, patienceMs: calmAtMs })),
+    ),
+  );
+  // Old news does most harm if the service that is out still answers.
+  const outages = Array.from({ length: 8 }, () => repair.outage?.(1 + random.index(100), random));
+  const outage = outages.find((one) => one?.faults === undefined);
+  const faults = (run: LiveRun): void => void run.inject(holdLinks(late, [slow], { atMs: 0, healAtMs: lagMs }));
+  return sceneOf(repair, { ...outage, services, visits, faults, calmAtMs });
+}
+
+/** A crashes, and B serves others. A's last call arrives a second later, while A works on the client's retry. */
+function secondAttempt<Asked extends Request>(repair: Repair<Asked>, { random, shrinkable }: LabDraw): LabScene {
+  const services = repair.services(random);
+  const requests = repair.wave(1, random).map(([first]) => first!);
+  const interrupted = random.chance(0.6) ? requests[0]! : random.pick(requests);
+  const [lastStep, calmAtMs] = [1 + random.index(5), 1500];
+  const visits = shrinkable(
+    named([
+      { atMs: 1, to: "A", requests: [interrupted] },
+      { atMs: 300, to: "B", requests: requests.filter((request) => request !== interrupted) },
+      ...auditAt(repair, calmAtMs, 1),
+    ]),
+  );
+  const faults = (run: LiveRun): void => {
+    let steps = 0;
+    run.afterStep(({ effects }) => {
+      const isForA = effects.some((effect) => effect.kind === "send" && effect.to === "A");
+      if (!isForA || ++steps !== lastStep || run.nowMs > 300) return;
+      const [atMs, untilMs] = [run.soonMs, run.soonMs + 16];
+      run.inject(linkFault("A", Object.keys(services), { atMs, untilMs, latencyMs: [975, 1005] }));
+      run.inject(crash("A", { atMs: untilMs, restartAtMs: untilMs + 50 }));
+    });
+  };
+  return sceneOf(repair, { services, visits, faults, calmAtMs });
+}
+
 /** How often one client loses, in each run. An answer may also change its method after some losses. */
 const lossCounts = [5, 38, 1, 2, 3, 4, 6, 7, 8, 10, 12, 16, 20];
 /** A rival gets `turnMs` to get ahead, which outlasts a lock that the loser holds. */
@@ -437,6 +514,16 @@ function trialsOf<Asked extends Request>(repair: Repair<Asked>) {
       runs: [1, lossCounts.length],
       scene: (draw) => contention(repair, draw),
     });
+  if (serversOf(repair).length > 1)
+    unknown.push(
+      { title: "one server gets its replies late", runs: [0, 30], scene: (draw) => laggingServer(repair, draw) },
+      { title: "one server stalls halfway", runs: [0, 40], scene: (draw) => stalledTwin(repair, draw) },
+      {
+        title: "a call from before a crash meets the retry",
+        runs: [0, 40],
+        scene: (draw) => secondAttempt(repair, draw),
+      },
+    );
   return { known, unknown };
 }
 

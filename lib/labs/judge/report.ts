@@ -101,7 +101,7 @@ export function failureWithStoryboard(
   const { steps, traced, clients } = readRun(preparedRun, replay.traced);
   const error = steps.at(-1)?.error;
   const finding = error ? errorFinding(error, scene) : replay.finding;
-  const { kind, about, sentence } = finding;
+  const { kind, about, contradicts, sentence } = finding;
   // The lab's `story` says what the storyboard shows. `about` is the failure's subject; a `flood` is too many events.
   const labStory = kind === "error" || kind === "flood" ? undefined : scene.story?.(finding, steps);
   const story = labStory ?? {
@@ -114,7 +114,19 @@ export function failureWithStoryboard(
   });
   const { shrunkMoveCount: needed, isQuiet = false } = replay;
   const withWaits = waitsOf(traced.trace, steps, frames, scene, shouldShowTimes(replay));
-  const storyboard = storyboardOf({ steps, story, frames, cutsAt, withWaits, clients, kind, about, needed, isQuiet });
+  const storyboard = storyboardOf({
+    steps,
+    story,
+    frames,
+    cutsAt,
+    withWaits,
+    clients,
+    kind,
+    about,
+    contradicts,
+    needed,
+    isQuiet,
+  });
   const size = replay.size ?? storyboard.steps;
   const run = {
     traced,

@@ -2,7 +2,8 @@
  * Chooses the steps of a failing run that a lab's storyboard shows. Steps that change the subject (the item that the
  * failure is about) have priority, then the steps that led to them, until a screen is full.
  */
-import type { Data, NodeId } from "../../protocol";
+import { sameData } from "../../model/data";
+import type { Data, NodeId, Operation } from "../../protocol";
 import { kindOf } from "../../step";
 import type { LabEvidence, Storyboard, StoryFrame } from "../evidence";
 import { withCuts } from "./cuts";
@@ -22,6 +23,8 @@ import type { WithWaits } from "./waits";
 const weights = {
   /** The step in which the rule is broken or the handler fails. */
   last: 100,
+  /** The earlier reply that the failure contradicts. */
+  contradicted: 95,
   /** The last step that made progress, in a run that then stalls or floods the network. */
   progress: 90,
   /** A last attempt at what never happened, or a timeout. */
@@ -65,6 +68,7 @@ export interface StorySource {
   readonly kind: LabEvidence["kind"];
   /** The value that the failure is about, such as an order's id. */
   readonly about: Data | undefined;
+  readonly contradicts?: Operation | undefined;
   /** The number of steps in the shrunk schedule, if there is one. In a stall, a healthy network follows them. */
   readonly needed: number | undefined;
   /** Whether the run ended because no event was left. */
@@ -254,6 +258,8 @@ function weighSteps(source: StorySource, notes: Notes, clues: ReadonlySet<RunSte
   const last = steps.findLast((step) => step.kind !== "lose" && step.kind !== "duplicate")!;
   const failingStep = clients.has(last.node) && !last.error ? last.sentIn : last;
   if (failingStep && (kind === "violation" || kind === "error")) stepWeights.set(failingStep, weights.last);
+  const contradicted = contradictedStep(source);
+  if (contradicted && contradicted !== failingStep) stepWeights.set(contradicted, weights.contradicted);
   // Pass weight back to each step's causes: the step that sent its message, and its node's previous state change.
   const pendingWeights = new Map<NodeId, number>();
   for (const step of steps.toReversed()) {
@@ -272,6 +278,19 @@ function weighSteps(source: StorySource, notes: Notes, clues: ReadonlySet<RunSte
     }
   }
   return stepWeights;
+}
+
+/** The step that sent the reply which the failure contradicts, if the run is long enough to bury it. */
+function contradictedStep({ steps, contradicts }: StorySource): RunStep | undefined {
+  if (contradicts === undefined || steps.at(-1)!.number <= 1.5 * maxFrames) return undefined;
+  const { client, operation, result = null } = contradicts;
+  let isOpen = false;
+  for (const step of steps.filter(({ node }) => node === client))
+    for (const effect of step.effects) {
+      if (effect.kind === "invoke") isOpen = sameData(effect.operation, operation);
+      else if (effect.kind === "complete" && isOpen && sameData(effect.result, result)) return step.sentIn;
+    }
+  return undefined;
 }
 
 function weightWithoutNotes({ story, clients, about, steps }: StorySource, step: RunStep): number {

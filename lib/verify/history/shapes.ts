@@ -129,7 +129,8 @@ function refuseMisnamed(
   { check }: Reading,
 ): void {
   const misnamed = misfits.filter(({ renames }) => renames.length > 0);
-  const isTelling = ([given]: Misfit["renames"][number]): boolean => verdict === "violation" || !ambiguousNames.has(given);
+  const isTelling = ([given]: Misfit["renames"][number]): boolean =>
+    verdict === "violation" || !ambiguousNames.has(given);
   const telling = misnamed.find(({ renames }) => renames.some(isTelling));
   if (telling === undefined) return;
   const renamed = [...history];

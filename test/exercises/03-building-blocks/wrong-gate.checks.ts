@@ -104,7 +104,7 @@ export default repairExercise<Asked>({
         const { operation } = earlier;
         if (operation.kind !== "change" || operation.revision <= revision || !precedes(earlier, call)) continue;
         const sentence = `a look-up returns revision ${revision}, although it began after the change to revision ${operation.revision} was answered`;
-        return { rule: "no look-up is stale", sentence, about: gate };
+        return { rule: "no look-up is stale", sentence, about: gate, contradicts: earlier };
       }
     }
     return undefined;

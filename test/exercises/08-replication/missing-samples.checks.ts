@@ -75,7 +75,7 @@ export default repairExercise<Asked>({
         const { operation } = earlier;
         if (operation.kind !== "register" || listed.includes(operation.sample) || !precedes(earlier, call)) continue;
         const sentence = `a list lacks ${operation.sample}, although it was asked for after that registration was answered`;
-        return { rule: "no registered sample is missing", sentence, about: operation.sample };
+        return { rule: "no registered sample is missing", sentence, about: operation.sample, contradicts: earlier };
       }
     }
     return undefined;

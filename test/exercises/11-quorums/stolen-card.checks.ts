@@ -69,7 +69,12 @@ export default repairExercise<Asked>({
       );
       if (earlier === undefined) continue;
       const event = earlier.operation.kind === "block" ? "its block was answered" : "it was reported as blocked";
-      return { rule: "a blocked card stays blocked", sentence: `${card} is accepted after ${event}`, about: card };
+      return {
+        rule: "a blocked card stays blocked",
+        sentence: `${card} is accepted after ${event}`,
+        about: card,
+        contradicts: earlier,
+      };
     }
     return undefined;
   },

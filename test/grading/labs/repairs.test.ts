@@ -16,6 +16,7 @@ const checked = (id: string, name: string, options: Partial<Parameters<typeof gr
 test.each([
   [topUp, "stub", /… the reply from carrier to A \(step \d+\) is delayed/],
   [samples, "ten-tries", /… all nodes are paused/],
+  [samples, "ten-tries", /replies null to client/],
   [ferry, "three-conflicts", /Found by: a rival gets ahead/],
   [totals, "expects-only-the-total", /… db holds write from A.*db carries out write from A, held since/s],
 ])("%s: the report on %s shows the fault, on one screen", { tags: "long" }, async (id, name, fault) => {

@@ -35,6 +35,9 @@ const opensWithMachines = (model: unknown): boolean => isObject(model) && model[
 
 const isNarrated = (model: unknown): boolean => isObject(model) && isObject(model["narration"]);
 
+/** Two machines stand in one row, so their narrated picture is half as high as a ring. */
+const isPair = (model: unknown): boolean => isNarrated(model) && (model as PlayerModel).narration?.names?.length === 2;
+
 /** How high a run's diagram is, in pixels. */
 function diagramHeightOf(model: unknown): number {
   const { bottom } = isObject(model) && isObject(model["layout"]) ? model["layout"] : {};
@@ -313,6 +316,7 @@ function Placeholder({ value, children }: Properties): JSX.Element {
     <div
       class="player-room"
       data-narrated={isNarrated(value) || undefined}
+      data-pair={isPair(value) || undefined}
       data-machines={opensWithMachines(value) || undefined}
       style={{ "--tall": `${diagramHeightOf(value)}px` }}
     >

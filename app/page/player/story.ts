@@ -64,7 +64,9 @@ export class Story {
     const hint = html(
       "p",
       { class: "dln-hint" },
-      "Click a machine to crash it, a line to cut it, or a message (an arrow or a dot) to lose it.",
+      original.picture !== "machines"
+        ? "Click a machine's line to crash it, or an arrow to lose that message."
+        : "Click a machine to crash it, a line to cut it, or a message (an arrow or a dot) to lose it.",
     );
     this.foot = html(
       "div",

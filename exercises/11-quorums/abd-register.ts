@@ -5,6 +5,8 @@
  * answers. Each value has a tag, `{ number, writer }`. Tags are ordered by number, and then by the writer's name, as
  * `<` compares strings: "Zebra" comes before "apple". The initial value has the tag `{ number: 0, writer: "" }`.
  *
+ * Follow the chapter's summary, in which a tag is called a version. Reports write it as the chapter does: 2Ben.
+ *
  * The library sends the messages and waits for the replies. You write the three rules that decide what is sent:
  * - `begin(operation, self, lastNumber)`: what the client `self` does first. The operation is `{ kind: "read" }` or
  *   `{ kind: "write", value }`. Return `{ kind: "query" }` to ask a majority for their tags and values, or

@@ -1,16 +1,16 @@
 /**
  * A loyal lieutenant with oral messages.
  *
- * Write a loyal lieutenant for the algorithm OM(m), where m is `traitorsTolerated`. The first of `generals` is the
- * commander. He sends his order to every lieutenant. Each report is passed on until its path has m + 1 names: with m =
- * 1, every lieutenant passes on the commander's order, and nothing that he hears from another lieutenant.
+ * Write the lieutenant of the chapter's summary. He is `lieutenant.self`, and m is `lieutenant.traitorsTolerated`.
+ * `lieutenant.generals` lists all generals. The first is the commander, who is not always called A.
  *
- * - `relay`: a report has arrived. Its `path` lists the generals that it came through: the commander first, the sender
- *   last. Return the messages that you send now, perhaps none. Add your own name to the end of the path, and send the
- *   report to every general who is not on it.
- * - `decide`: no more reports will arrive. `heard` has all reports that arrived, in any order, at most one per path.
- *   Take a majority vote, as OM(m) does, and count a report that never arrived as "retreat". Any rule for ties will do,
- *   if all lieutenants use the same one.
+ * A report is a letter, `{ path, order }`. Its `path` is a list of names, with the commander first and the sender last,
+ * and its `order` is "attack" or "retreat". The checks keep the rounds, and drop letters with a false sender.
+ *
+ * - `relay` is line 4, for one report that has arrived. Return the letters that you send, each as `{ to, report }`, or
+ *   an empty list. It is not called for a missing report, since silence counts as "retreat" for the others, too.
+ * - `decide` is lines 3 and 5 to 7. `heard` lists only the reports that have arrived, in any order, at most one per
+ *   path. Return your decision. Any rule for ties will do, if all lieutenants use the same one.
  *
  * A traitor may tell each general something different, or nothing. If there are more than 3m generals and at most m
  * traitors, all loyal lieutenants must make the same decision; and if the commander is loyal, they must obey his order.

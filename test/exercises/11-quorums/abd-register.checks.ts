@@ -23,6 +23,7 @@ import type {
   AbdTagged,
   Data,
 } from "distlab";
+import { abdHarm, compareTags, tagNotation, tagText } from "../abd-stories";
 
 const read: AbdOperation = { kind: "read" };
 const write = (value: string): AbdOperation => ({ kind: "write", value });
@@ -84,9 +85,6 @@ function register(answer: grading.Answer, options: AbdOptions): ReturnType<Retur
 const several = (name: string): AbdOperation[] => [write(`${name}1`), read, write(`${name}2`), read, write(`${name}3`)];
 const busy = { U: several("u"), V: several("v"), R: [read, read, read, read, read, read] };
 
-const compare = (left: AbdTag, right: AbdTag): number =>
-  left.number - right.number || Number(left.writer > right.writer) - Number(left.writer < right.writer);
-
 /** What a majority may answer: several replicas may hold the same tag, and different writes may have the same value. */
 function anyAnswers(random: { readonly pick: <Item>(items: readonly Item[]) => Item }): AbdTagged[] {
   const base = random.pick([0, 8, 98, 1_760_000_000_000]);
@@ -100,7 +98,6 @@ function anyAnswers(random: { readonly pick: <Item>(items: readonly Item[]) => I
   return Array.from({ length: random.pick([2, 3]) }, () => random.pick(held));
 }
 
-const tagText = ({ number, writer }: AbdTag): string => `{ number: ${number}, writer: ${JSON.stringify(writer)} }`;
 const queries = (answer: grading.Answer, operation: AbdOperation): void => {
   const { kind } = answer.call("begin", operation, "Ben", 3) as { kind: Data };
   grading.expectEqual(kind, "query", `what begin returns for a ${operation.kind}`);
@@ -111,10 +108,16 @@ export default grading.exercise({
   stateless: true,
   exports: ["begin", "afterQuery", "keeps"],
   hints: [
-    "Reads and writes both have two phases, and the first one is the same: ask a majority.",
-    "After its first phase, a read knows the newest value that a majority has reported. Perhaps only one replica holds it. What must happen before the read may return it?",
-    "Two clients may choose the same number at the same time. What else in the tags makes them different?",
+    { text: "Reads and writes both have two phases, and the first one is the same: ask a majority.", checks: ["a write comes", "a read returns"], when: /what begin returns/ },
+    { text: "After its first phase, a read knows the newest value that a majority has reported. Perhaps only one replica holds it. What must happen before the read may return it?", checks: ["a read returns", "one writer and"], when: /returns at once|lineariz|although/ },
+    { text: "Two clients may choose the same number at the same time. What else in the tags makes them different?", checks: ["a write comes"], when: /the writer in the new tag/ },
+    { text: "`keeps` returns true if the replica takes the offered value. Compare the numbers as numbers, and let the writers' names decide only if the numbers are equal.", checks: ["a replica keeps"] },
+    { text: "A new number must be above that of every answer, and above `lastNumber`: a write from before a crash may have reached a replica that has not answered.", checks: ["a write comes", "two writers and"] },
+    { text: "A read stores the answer with the highest tag, by number and then by name. It changes neither the tag nor the value, whatever that value is.", checks: ["a read returns", "one writer and"] },
+    { text: "A write always stores its own value, even `0`, `\"\"` or `null`. Tell it from a read by `operation.kind`.", checks: ["a write comes"], when: /the value that it stores|the kind of/ },
   ],
+  harm: abdHarm,
+  notation: tagNotation,
   difference:
     "The reference solution always stores a value before a read returns it. It need not if all answers have the same tag.",
   checks: [
@@ -131,9 +134,9 @@ export default grading.exercise({
         const held = random.chance(0.1) ? { number: 0, writer: "" } : tag();
         const offered = tag();
         // Whether the same value is stored once more makes no difference.
-        return [held, compare(held, offered) === 0 ? { ...offered, number: offered.number + 1 } : offered];
+        return [held, compareTags(held, offered) === 0 ? { ...offered, number: offered.number + 1 } : offered];
       },
-      expected: (held, offered) => compare(offered, held) > 0,
+      expected: (held, offered) => compareTags(offered, held) > 0,
       call: (answer, [held, offered]) => answer.call("keeps", held, offered),
       describe: ([held, offered]) => `keeps(${tagText(held)}, ${tagText(offered)})`,
     }),
@@ -148,7 +151,7 @@ export default grading.exercise({
           const answers = anyAnswers(random);
           const highest = answers
             .map(({ tag }) => tag)
-            .toSorted(compare)
+            .toSorted(compareTags)
             .at(-1)!;
           const last = Math.max(0, highest.number + random.index(4) - 2);
           const value = random.pick<Data>(["new", 0, "", false, null]);
@@ -157,12 +160,9 @@ export default grading.exercise({
           const what = `${self} writes ${JSON.stringify(value)}, lastNumber is ${last}, the highest answer has the tag ${tagText(highest)}`;
           grading.expectEqual(next.kind, "store", `${what}: the kind of what afterQuery returns`);
           const { held } = next as { held: AbdTagged };
-          grading.expectEqual(
-            [held.tag.writer, held.value],
-            [self, value],
-            `${what}: the writer in the new tag, and the value`,
-          );
-          const isNew = compare(held.tag, highest) > 0 && held.tag.number > last;
+          grading.expectEqual(held.tag.writer, self, `${what}: the writer in the new tag`);
+          grading.expectEqual(held.value, value, `${what}: the value that it stores`);
+          const isNew = compareTags(held.tag, highest) > 0 && held.tag.number > last;
           grading.expectTrue(isNew, `${what}: the new tag is ${tagText(held.tag)}, which must be above both`);
         }
       },
@@ -175,11 +175,11 @@ export default grading.exercise({
         queries(answer, read);
         for (let seed = 1; seed <= 200; seed++) {
           const answers = anyAnswers(createRandom(seed + seedOffset));
-          const [newest, ...others] = answers.toSorted((left, right) => compare(right.tag, left.tag));
+          const [newest, ...others] = answers.toSorted((left, right) => compareTags(right.tag, left.tag));
           const next = answer.call("afterQuery", read, answers as never, "Ben", 3) as AbdNext;
-          const what = `a read gets the answers ${JSON.stringify(answers)}`;
+          const what = `a read gets the answers ${grading.codeText(answers)}`;
           if (next.kind === "return") {
-            const isKnown = others.every(({ tag }) => compare(tag, newest!.tag) === 0);
+            const isKnown = others.every(({ tag }) => compareTags(tag, newest!.tag) === 0);
             grading.expectTrue(
               isKnown,
               `${what}: it returns at once, though perhaps only one replica holds the newest value`,

@@ -14,6 +14,13 @@ const node = (self: string, phase: BullyState["phase"] = "idle", coordinator: st
   coordinator,
 });
 
+/** Compares several results of one call, and reports the first that differs. */
+function expectEach(call: string, results: readonly (readonly [what: string, actual: Data, expected: Data])[]): void {
+  const [what, actual, expected] =
+    results.find((result) => JSON.stringify(result[1]) !== JSON.stringify(result[2])) ?? results[0]!;
+  grading.expectEqual(actual, expected, `${call}: ${what}`);
+}
+
 function hears(
   answer: grading.Answer,
   state: BullyState,
@@ -164,10 +171,12 @@ export default grading.exercise({
   stateless: true,
   exports: ["heard", "timedOut"],
   hints: [
-    "Write one function that holds an election. You need it in three cases: the node stops hearing from its leader, a lower node asks while this node is neither waiting nor leading, or the new leader does not announce itself in time.",
-    "The highest node has no one to ask, so it leads at once.",
-    "An answer only says that the other node is alive now. It may crash before it leads, so wait for the Coordinator message only for a limited time.",
+    { text: "Write one function that holds an election. You need it in three cases: the node stops hearing from its leader, a lower node asks while this node is neither waiting nor leading, or the new leader does not announce itself in time.", checks: ["misses its leader", "asked by a lower", "any node, whatever"] },
+    { text: "The highest node has no one to ask, so it leads at once.", checks: ["has no higher node"] },
+    { text: "An answer only says that the other node is alive now. It may crash before it leads, so wait for the Coordinator message only for a limited time.", checks: ["is answered waits", "two of three"] },
     'Whenever a node sends Election messages, it sets the "answer" timer. An Answer replaces that timer with "coordinator", and a Coordinator stops both. A node that already leads replies to an Election with Coordinator, to the sender only.',
+    { text: "A Coordinator message ends the election. Neither a timer nor a late Answer may begin it again.", checks: ["follows the leader"] },
+    { text: "A node that is already holding an election answers a lower node, but does not ask the higher ones again.", checks: ["at most 15"] },
   ],
   difference:
     "The reference solution answers every Election from a lower node, and begins an election of its own only if it is idle.",
@@ -179,11 +188,11 @@ export default grading.exercise({
       run(answer) {
         for (const leader of [null, "D"]) {
           const tried = times(answer, node("B", "idle", leader), "begin");
-          grading.expectEqual(
-            [said(tried), tried.state.phase, isSet(tried, "answer")],
-            [["Election to C", "Election to D"], "waiting for answers", true],
-            `B follows ${leader ?? "no one"}, and "begin" fires: what it sends, its phase, and whether the timer "answer" is set`,
-          );
+          expectEach(`B follows ${leader ?? "no one"}, and "begin" fires`, [
+["what it sends", said(tried), ["Election to C", "Election to D"]],
+["its phase", tried.state.phase, "waiting for answers"],
+["whether the timer \"answer\" is set", isSet(tried, "answer"), true],
+]);
         }
         grading.expectEqual(
           said(times(answer, node("N27"), "begin", unsorted)),
@@ -198,17 +207,17 @@ export default grading.exercise({
       hint: "Can any higher node still answer? Who must hear of the new leader?",
       run(answer) {
         const highest = times(answer, node("D"), "begin");
-        grading.expectEqual(
-          [said(highest), highest.state.coordinator, highest.state.phase],
-          [["Coordinator to A", "Coordinator to B", "Coordinator to C"], "D", "idle"],
-          '"begin" fires at D, the highest node: what it sends, whom it follows, and its phase',
-        );
+        expectEach('"begin" fires at D, the highest node', [
+["what it sends", said(highest), ["Coordinator to A", "Coordinator to B", "Coordinator to C"]],
+["whom it follows", highest.state.coordinator, "D"],
+["its phase", highest.state.phase, "idle"],
+]);
         const second = times(answer, node("C", "waiting for answers", "D"), "answer");
-        grading.expectEqual(
-          [said(second), second.state.coordinator, second.state.phase],
-          [["Coordinator to A", "Coordinator to B"], "C", "idle"],
-          'C has asked D, and "answer" fires: what C sends, whom it follows, and its phase',
-        );
+        expectEach('C has asked D, and "answer" fires', [
+["what C sends", said(second), ["Coordinator to A", "Coordinator to B"]],
+["whom it follows", second.state.coordinator, "C"],
+["its phase", second.state.phase, "idle"],
+]);
         grading.expectEqual(
           said(times(answer, node("Ann", "waiting for answers"), "answer", unsorted)),
           ["Coordinator to N27", "Coordinator to N9"],
@@ -240,17 +249,17 @@ export default grading.exercise({
       hint: "What is B waiting for after this call, and what ends its wait if that never comes?",
       run(answer) {
         const answered = hears(answer, node("B", "waiting for answers"), "Answer", "D");
-        grading.expectEqual(
-          [answered.state.phase, isStopped(answer, answered, "answer"), isSet(answered, "coordinator")],
-          ["waiting for the coordinator", true, true],
-          'B has asked, and D answers: B\'s phase, whether "answer" is stopped, and whether "coordinator" is set',
-        );
+        expectEach('B has asked, and D answers', [
+["B's phase", answered.state.phase, "waiting for the coordinator"],
+["whether \"answer\" is stopped", isStopped(answer, answered, "answer"), true],
+["whether \"coordinator\" is set", isSet(answered, "coordinator"), true],
+]);
         const again = times(answer, node("B", "waiting for the coordinator"), "coordinator");
-        grading.expectEqual(
-          [said(again), again.state.phase, isSet(again, "answer")],
-          [["Election to C", "Election to D"], "waiting for answers", true],
-          'the node that answered has crashed, and "coordinator" fires at B: what B sends, its phase, and whether the timer "answer" is set',
-        );
+        expectEach('the node that answered has crashed, and "coordinator" fires at B', [
+["what B sends", said(again), ["Election to C", "Election to D"]],
+["its phase", again.state.phase, "waiting for answers"],
+["whether the timer \"answer\" is set", isSet(again, "answer"), true],
+]);
       },
     }),
     grading.example({
@@ -263,20 +272,21 @@ export default grading.exercise({
           ["waiting for answers", "answer"],
         ] as const) {
           const tried = hears(answer, node("A", phase, "D"), "Coordinator", "C");
-          grading.expectEqual(
-            [tried.state.coordinator, tried.state.phase, isStopped(answer, tried, timer)],
-            ["C", "idle", true],
-            `A is ${phase}, and C announces itself: whom A follows, its phase, and whether "${timer}" is stopped`,
-          );
+          expectEach(`A is ${phase}, and C announces itself`, [
+["whom A follows", tried.state.coordinator, "C"],
+["its phase", tried.state.phase, "idle"],
+[`whether "${timer}" is stopped`, isStopped(answer, tried, timer), true],
+]);
           const late = hears(answer, tried.state, "Answer", "B");
           const isQuiet = (["answer", "coordinator"] as const).every(
             (each) => !isSet(late, each) || isHarmless(answer, late, each),
           );
-          grading.expectEqual(
-            [late.state.coordinator, late.state.phase, said(late), isQuiet],
-            ["C", "idle", [], true],
-            `A was ${phase}, C has announced itself, and then a late answer of B arrives: whom A follows, its phase, what it sends, and whether no timer begins another election`,
-          );
+          expectEach(`A was ${phase}, C has announced itself, and then a late answer of B arrives`, [
+["whom A follows", late.state.coordinator, "C"],
+["its phase", late.state.phase, "idle"],
+["what it sends", said(late), []],
+["whether no timer begins another election", isQuiet, true],
+]);
         }
       },
     }),

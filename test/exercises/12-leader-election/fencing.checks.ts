@@ -13,6 +13,7 @@ import type {
   TokenStorage,
   World,
 } from "distlab";
+import { fencingHarm, savedInTime } from "../fencing-stories";
 
 function grant(answer: grading.Answer, lastToken: number, client: string) {
   const rule = answer.handler<FencingRules["grant"]>("grant");
@@ -27,14 +28,6 @@ function write(answer: grading.Answer, storage: TokenStorage, token: number, val
 const accepted = ({ sent }: { readonly sent: readonly { readonly message: Data }[] }): Data =>
   sent.map(({ message }) => (message as { accepted?: boolean }).accepted ?? null);
 
-/** What is on disk when the first message leaves; `before` if nothing was saved until then. */
-function savedInTime<State extends Data>({ effects }: grading.Attempt<State>, before: State): State {
-  const first = effects.findIndex(({ kind }) => kind === "send");
-  const saved = effects
-    .slice(0, Math.max(0, first))
-    .flatMap((effect) => (effect.kind === "save" ? [effect.saved] : []));
-  return (saved.at(-1) ?? before) as State;
-}
 const stored = ({ highest, value }: TokenStorage): Data => ({ highest, value });
 
 /** A grant or a write; before it, the server may crash and come back with what it had saved when it last replied. */
@@ -172,10 +165,13 @@ export default grading.exercise({
   stateless: true,
   exports: ["grant", "write"],
   hints: [
-    "The lock service has one job: to give each new holder a higher token, even after a crash.",
-    "The storage refuses lower tokens only. An equal token comes from the same holder again.",
-    "Save before you send. The storage must save the value and the highest token together, each time that it accepts a write.",
+    { text: "The lock service has one job: to give each new holder a higher token, even after a crash.", checks: ["each grant"] },
+    { text: "The storage refuses lower tokens only. An equal token comes from the same holder again.", checks: ["a lower token", "several times"], when: /in the replies/ },
+    { text: "Save before you send. The storage must save the value and the highest token together, each time that it accepts a write.", checks: ["survives a crash", "several times", "any writes", "clients may pause"] },
+    { text: "The lock service may crash just after a token has left. Raise `lock.lastToken`, save it, and only then send it.", checks: ["each grant"], when: /is still/ },
+    { text: "A refused write gets a reply, but changes neither `storage.value` nor `storage.highest`.", checks: ["a lower token"] },
   ],
+  harm: fencingHarm,
   difference:
     "When it refuses a write, the reference solution says so. The client then knows that it has lost the lock, and can stop.",
   checks: [
@@ -187,6 +183,7 @@ export default grading.exercise({
         for (const [index, lastToken] of [0, 9, 33, 1_760_000_000_000].entries()) {
           const tried = grant(answer, lastToken, index % 2 === 0 ? "A" : "B");
           const token = (tried.sent[0]?.message as { token?: number } | undefined)?.token ?? NaN;
+          grading.expectTrue(!Number.isNaN(token), `a grant after token ${lastToken}: no token is sent`);
           const isHigher = token > lastToken;
           grading.expectTrue(
             isHigher,

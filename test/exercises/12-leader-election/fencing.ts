@@ -5,12 +5,13 @@
  * pause before it writes, and meanwhile the lock is given to another client. Write one rule for each of the two
  * servers, so that a client can never overwrite what a later holder of the lock has written.
  *
- * - `grant(lock, client, out)`: the lock is free, and `client` gets it. Send `{ kind: "Granted", token }` with a token
- *   that is higher than all earlier ones. `lock.lastToken` is the last one.
+ * The rules are lines 2 and 7 of the chapter's summary.
+ *
+ * - `grant(lock, client, out)`: the lock is free, and `client` gets it. Reply with `{ kind: "Granted", token }`.
+ *   `lock.lastToken` is the last token that was given out.
  * - `write(storage, request, client, out)`: a client wants to store `request.value`, and presents `request.token`.
- *   Accept the write, unless one with a higher token was accepted before. Send `{ kind: "WriteReply", token, accepted
- *   }` in both cases; its `token` may be the request's or the highest one. `storage.highest` is the highest token of an
- *   accepted write, and `storage.value` is the stored value.
+ *   Always reply with `{ kind: "WriteReply", token, accepted }`, whose `token` may be the request's or the highest one.
+ *   `storage.highest` is the highest token of an accepted write, and `storage.value` is the stored value.
  *
  * A client may write as often as it likes with the same token. A value may be any plain data, even `0`, `""` or `null`.
  *

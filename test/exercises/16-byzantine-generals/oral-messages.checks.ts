@@ -1,6 +1,7 @@
 /** Judges `16-byzantine-generals/oral-messages`: whole councils whose loyal lieutenants are the answer's. */
 import { createRandom, grading, oralMessageCount } from "distlab";
 import type { Data, Hearsay, Lieutenant, OralMessagesAnswer, Order } from "distlab";
+import { tellIfLost } from "../battle-story";
 
 type Letter = ReturnType<OralMessagesAnswer["relay"]>[number] & { from: string };
 /** What a traitor says to `to` on this path; null is silence. */
@@ -9,10 +10,10 @@ type Council = { size: number; tolerated: number; traitors: readonly string[]; o
 
 /** Some of these begin alike, and written without a space, A1 and B look like A and 1B. */
 const oddNames = ["C", "A", "B", "A1", "1B", "D", "B10", "E", "F", "G"];
-const plainNames = ["C", "A", "B", "D", "E", "F", "G", "H", "I", "J"];
-/** The generals of the councils that are being held. The commander is "C". */
+const plainNames = ["A", "B", "C", "D", "E", "F", "G", "H", "I", "J"];
+/** The generals of the councils that are being held. The first is the commander. */
 let names = oddNames;
-const commander = names[0]!;
+const commander = (): string => names[0]!;
 
 /** Level by level every letter is delivered; then the loyal decide. */
 function hold(answer: grading.Answer, { size, tolerated, traitors, order, lies }: Council) {
@@ -23,7 +24,7 @@ function hold(answer: grading.Answer, { size, tolerated, traitors, order, lies }
     const said = traitors.includes(from) ? lies(path, to) : truth;
     return said === null ? [] : [{ from, to, report: { path, order: said } }];
   };
-  let letters = generals.slice(1).flatMap((to) => spoken(commander, [commander], to, order));
+  let letters = generals.slice(1).flatMap((to) => spoken(commander(), [commander()], to, order));
   let sent = 0;
   while (letters.length > 0 && sent < 5000) {
     sent += letters.length;
@@ -71,17 +72,15 @@ function expectConsistent(answer: grading.Answer, council: Council, told: string
   const what = `generals ${names.slice(0, council.size).join(", ")}; ${traitors}; ${told}`;
   grading.expectTrue(fine, `${what}: expected "attack" or "retreat" from everybody, got ${JSON.stringify(decisions)}`);
   const same = new Set(values).size <= 1;
-  const isObeyed = council.traitors.includes(commander) || values[0] === council.order;
+  const isObeyed = council.traitors.includes(commander()) || values[0] === council.order;
   // There are too many calls of `relay` to follow: the case begins with what they brought.
   if (!(same && isObeyed)) {
     const deciders = [...new Set(values)].map((value) => Object.keys(decisions)[values.indexOf(value)]!);
     const calls = deciders.flatMap((self) => reportLines(self, heard.get(self)!, decisions[self]!));
+    const deeds = Object.entries(decisions).map(([self, decision]) => `${self} ${decision as Order}s`).join(", ");
     const wrong = same ? `all loyal lieutenants disobey` : `the loyal lieutenants decide differently`;
-    grading.expectTrue(false, `${what}: ${wrong}: ${JSON.stringify(decisions)}`, { calls });
+    grading.expectTrue(false, `${what}: ${wrong}: ${deeds}`, { calls });
   }
-  grading.expectTrue(same, `${what}: the loyal lieutenants decide differently: ${JSON.stringify(decisions)}`);
-  if (!council.traitors.includes(commander))
-    grading.expectEqual(values[0] as Data, council.order, `${what}: the decision of the loyal lieutenants`);
 }
 
 /** Where a loyal council fails, the first call of `relay` that differs from the task is shown, if there is one. */
@@ -124,21 +123,25 @@ function strategies(count: number): (Order | null)[][] {
   return strategies(count - 1).flatMap((some) => (["attack", "retreat", null] as const).map((one) => [...some, one]));
 }
 
-function everyLie(answer: grading.Answer, size: number): string {
-  let tried = 0;
+/** Every way in which one traitor can act, with its description. */
+function* everyTreason(size: number): Generator<[Council, string]> {
   for (const traitor of names.slice(0, size)) {
     for (const order of ["attack", "retreat"] as const) {
-      for (const said of strategies(size - (traitor === commander ? 1 : 2))) {
+      for (const said of strategies(size - (traitor === commander() ? 1 : 2))) {
         const listeners = names.slice(1, size).filter((name) => name !== traitor);
         const lies: Lies = (_path, to) => said[listeners.indexOf(to)] ?? null;
         const lie = listeners.map((to, index) => `${said[index] ?? "nothing"} to ${to}`).join(", ");
-        const told = `${traitor === commander ? "" : `the order is ${order}, and `}the traitor says ${lie}`;
-        expectConsistent(answer, { size, tolerated: 1, traitors: [traitor], order, lies }, told);
-        tried += 1;
+        const told = `${traitor === commander() ? "" : `the order is ${order}, and `}the traitor says ${lie}`;
+        yield [{ size, tolerated: 1, traitors: [traitor], order, lies }, told];
       }
     }
   }
-  return `${tried} ways to lie`;
+}
+
+function everyLie(answer: grading.Answer, size: number): string {
+  const treasons = [...everyTreason(size)];
+  for (const [council, told] of treasons) expectConsistent(answer, council, told);
+  return `${treasons.length} ways to lie`;
 }
 
 /** Any traitors among the generals. A traitor who commands tells every second lieutenant something else. */
@@ -146,7 +149,7 @@ function anyCouncil(seed: number, size: number): Council {
   const random = createRandom(seed, "lies");
   const tolerated = Math.floor((size - 1) / 3);
   const traitors = random.shuffled(names.slice(1, size)).slice(0, tolerated);
-  if (seed % 4 > 1) traitors[0] = commander;
+  if (seed % 4 > 1) traitors[0] = commander();
   const lies: Lies = (path, to) => {
     if (path.length > 1 || random.chance(0.1)) return random.pick(["attack", "retreat", null]);
     return (names.indexOf(to) + seed) % 2 === 0 ? "attack" : "retreat";
@@ -156,6 +159,38 @@ function anyCouncil(seed: number, size: number): Council {
 
 const opposite = (order: Order): Order => (order === "attack" ? "retreat" : "attack");
 const honest: Lies = () => null;
+
+/** Here a vote about each lieutenant's report is not enough: the reports about it need one, too. */
+const councilOfTen = (): Council => ({
+  size: 10,
+  tolerated: 3,
+  traitors: [commander(), names[5]!, names[9]!],
+  order: "attack",
+  lies: (_path, to) => (names.indexOf(to) < 6 ? "attack" : "retreat"),
+});
+
+/** The councils of the story, the simplest first. */
+function* storyCouncils(): Generator<Council> {
+  const orders = ["attack", "retreat"] as const;
+  for (const order of orders) yield { size: 4, tolerated: 1, traitors: [], order, lies: honest };
+  for (const size of [4, 5]) for (const [council] of everyTreason(size)) yield council;
+  for (const order of orders) {
+    yield { size: 3, tolerated: 0, traitors: [], order, lies: honest };
+    for (const traitors of [[], names.slice(5, 7)]) yield { size: 7, tolerated: 2, traitors, order, lies: () => opposite(order) };
+  }
+  for (let seed = 2; seed <= 60; seed += 2) yield anyCouncil(seed, 7);
+  yield councilOfTen();
+}
+
+const lostBattle: grading.StoryScript = (story, answer) => {
+  try {
+    for (names of [plainNames, oddNames])
+      for (const council of storyCouncils())
+        tellIfLost(story, { ...council, ...hold(answer, council), generals: names.slice(0, council.size) });
+  } finally {
+    names = oddNames;
+  }
+};
 
 /** Judges with the odd names. A failure is shown with plain ones, unless it needs the odd ones. */
 function withBothNames(check: grading.ExampleOptions): grading.Check {
@@ -175,10 +210,16 @@ export default grading.exercise({
   stateless: true,
   exports: ["relay", "decide"],
   hints: [
-    "Pass a report on if its path has at most `traitorsTolerated` names. Every general on the path knows the report already.",
-    "With one traitor, each lieutenant takes the majority of several reports: the order that he received himself, and the orders that the other lieutenants say they received.",
-    "With two traitors, you cannot take a lieutenant's report at face value. Take a vote on that report too, counting what he told you and what the others say he told them. Use a recursive function that calls itself with a longer path.",
+    { text: "Pass a report on if its path has at most `traitorsTolerated` names. Every general on the path knows the report already.", checks: ["loyal generals obey"], when: /forwards|messages|relay/ },
+    { text: "With one traitor, each lieutenant takes the majority of several reports: the order that he received himself, and the orders that the other lieutenants say they received.", checks: ["four generals decide"] },
+    { text: "With two traitors, you cannot take a lieutenant's report at face value. Take a vote on that report too, counting what he told you and what the others say he told them. Use a recursive function that calls itself with a longer path.", checks: ["seven generals", "four to ten"] },
+    { text: "Each vote has a fixed list of voters, and \"attack\" needs more than half of them. Go through `generals`, not through the letters that have arrived: a missing letter is a vote for \"retreat\".", checks: ["never arrived"] },
+    { text: "In a tie, all lieutenants must choose the same order. It cannot depend on a lieutenant's own letter, or on which letter came first.", checks: ["five generals"] },
+    { text: "Compare `decide` with lines 5 to 7 of the summary. It begins with the path `[generals[0]]`, votes no more on a path of m + 1 generals, and expects no letter from a general on the path or from itself.", checks: ["loyal generals obey"] },
+    { text: "Generals can have any names. The commander is `generals[0]`, and a path needs a separator, such as \">\", if you turn it into a key.", checks: ["loyal generals obey", "four generals decide", "five generals", "seven generals", "four to ten"], when: /generals C, A/ },
   ],
+  // Without a `rule`: a lieutenant of the answer and one of the rule may settle a tie differently.
+  harm: { stories: [lostBattle] },
   difference:
     "The reference solution retreats if the votes are equal. Any other rule is right too, if all lieutenants have the same one.",
   checks: [
@@ -214,15 +255,11 @@ export default grading.exercise({
         const generals = names.slice(0, 4);
         const [, one, other, last] = generals as [string, string, string, string];
         const given = { self: one, generals, traitorsTolerated: 1 };
-        const report = (from: string): Hearsay => ({ path: [commander, from], order: "attack" });
-        const decided = [[report(other)], [report(other), report(last)]].map((heard) =>
-          answer.call("decide", given, heard),
-        );
-        grading.expectEqual(
-          decided,
-          ["retreat", "attack"],
-          `the decisions of ${one}, to whom the commander said nothing, when one or both of the other lieutenants report "attack"`,
-        );
+        const report = (from: string): Hearsay => ({ path: [commander(), from], order: "attack" });
+        const what = `the commander has sent ${one} nothing, and "attack" is reported by`;
+        const [byOne, byBoth] = [[report(other)], [report(other), report(last)]];
+        grading.expectEqual(answer.call("decide", given, byOne), "retreat", `${what} only one of the two others`);
+        grading.expectEqual(answer.call("decide", given, byBoth), "attack", `${what} both others`);
         const alone = { self: one, generals: generals.slice(0, 2), traitorsTolerated: 0 };
         grading.expectEqual(
           answer.call("decide", alone, []),
@@ -273,16 +310,7 @@ export default grading.exercise({
             `the order is ${council.order}, and the traitors say anything (council ${seed})`,
           );
         }
-        // Here a vote about each lieutenant's report is not enough: the reports about it need one, too.
-        const lies: Lies = (_path, to) => (names.indexOf(to) < 6 ? "attack" : "retreat");
-        const ten: Council = {
-          size: 10,
-          tolerated: 3,
-          traitors: [commander, names[5]!, names[9]!],
-          order: "attack",
-          lies,
-        };
-        expectConsistent(answer, ten, "the traitors tell some of them to attack and the others to retreat");
+        expectConsistent(answer, councilOfTen(), "the traitors tell some of them to attack and the others to retreat");
         return "61 councils";
       },
     }),

@@ -203,12 +203,12 @@ c.MappingKernelManager.transport_encryption = "auto"
     await idle();
     const check = await page.evaluate(`(async () => {
       const { content } = jupyterapp.shell.currentWidget;
-      content.activeCellIndex = content.widgets.findIndex(({ model }) => model.id === "check-abd-register");
+      content.activeCellIndex = content.widgets.findIndex(({ model }) => model.id === "check-overlap-is-not-enough");
       await jupyterapp.commands.execute("notebook:run-cell");
       return JSON.stringify(content.activeCell.model.toJSON());
     })()`);
     expect(check).toMatch(/"execution_count":1\b/);
-    expect(check).toContain("0 of 12 points");
+    expect(check).toContain("0 of 7 points");
   });
 
   test("running all of chapter 01 after a restart makes every widget, and opens no result", async () => {

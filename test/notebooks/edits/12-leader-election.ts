@@ -6,7 +6,7 @@ export const edits: Edit[] = [
   {
     invited: "before-the-first",
     cell: "fenced",
-    replace: [["slider(400,", "slider(120,"]],
+    replace: [["slider(180,", "slider(120,"]],
     shows: /A pauses: the order numbers are 4710, 4711, 4711/,
   },
   {

@@ -77,8 +77,8 @@ function basket(story: grading.Story, answer: grading.Answer, first?: AbdTagged)
     const begun = begin("Zoe", quorum);
     const { value } = begun.next.kind === "store" ? begun.next.held : begun.next;
     story.say(`${begun.told} ${store(begun, quorum)} She gets ${valueText(value)}.`);
-    if (!possible.has(value)) story.broken(`Zoe reads ${valueText(value)}, although ${latest.because}.`);
-    learn(value, `her previous read returned the newer ${valueText(value)}`);
+    if (!possible.has(value)) story.broken(`Zoe reads ${value === null ? "the empty basket" : valueText(value)}, although ${latest.because}.`);
+    learn(value, `her previous read showed that ${valueText(value)} had replaced it`);
   }
 
   return { begin, store, write, read };
@@ -98,10 +98,15 @@ const plots: readonly Plot[] = [
     write(one, "AB", "lamp");
     write(other, quorum, "chair");
   }),
-  ({ begin, store }, story, one) => {
-    const slow = begin(one, "AB", "lamp");
-    story.say(`${slow.told} ${store(slow, "A")}`);
+  ({ write }, _story, one, other) => {
+    write(one, "AB", "lamp");
+    write(other, "BC", "chair");
+    write(one, "AC", "sofa");
   },
+  ...["lamp", 0].map((value): Plot => ({ begin, store }, story, one) => {
+    const slow = begin(one, "AB", value);
+    story.say(`${slow.told} ${store(slow, "A")}`);
+  }),
   ({ begin, store }, story, one, other) => {
     const [lamp, chair] = [begin(one, "AB", "lamp"), begin(other, "BC", "chair")];
     story.say(`${lamp.told} ${chair.told}`);

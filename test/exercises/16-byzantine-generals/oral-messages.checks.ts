@@ -58,7 +58,7 @@ function reportLines(self: string, arrived: readonly Hearsay[], decision: Data):
     reports.flatMap(({ path, order }) => (path[1] === first ? [`${path.join(" → ")}: ${order}`] : [])).join(";  "),
   );
   return [
-    `decide, for ${self} with ${reports.length === 0 ? "no report" : "these reports "}, returns ${JSON.stringify(decision)}:`,
+    `decide, for ${self} with ${reports.length === 0 ? "no report" : "these reports"}, returns ${JSON.stringify(decision)}:`,
     ...lines.map((line) => `    ${line.length > 600 ? `${line.slice(0, 600)} …` : line}`),
   ];
 }
@@ -213,7 +213,7 @@ export default grading.exercise({
     { text: "Pass a report on if its path has at most `traitorsTolerated` names. Every general on the path knows the report already.", checks: ["loyal generals obey"], when: /forwards|messages|relay/ },
     { text: "With one traitor, each lieutenant takes the majority of several reports: the order that he received himself, and the orders that the other lieutenants say they received.", checks: ["four generals decide"] },
     { text: "With two traitors, you cannot take a lieutenant's report at face value. Take a vote on that report too, counting what he told you and what the others say he told them. Use a recursive function that calls itself with a longer path.", checks: ["seven generals", "four to ten"] },
-    { text: "Each vote has a fixed list of voters, and \"attack\" needs more than half of them. Go through `generals`, not through the letters that have arrived: a missing letter is a vote for \"retreat\".", checks: ["never arrived"] },
+    { text: "Do not count all letters that have arrived together. Each path has its own vote, with one voter for each lieutenant who is not on it. A missing letter is a vote for \"retreat\", and \"attack\" needs a majority.", checks: ["never arrived"] },
     { text: "In a tie, all lieutenants must choose the same order. It cannot depend on a lieutenant's own letter, or on which letter came first.", checks: ["five generals"] },
     { text: "Compare `decide` with lines 5 to 7 of the summary. It begins with the path `[generals[0]]`, votes no more on a path of m + 1 generals, and expects no letter from a general on the path or from itself.", checks: ["loyal generals obey"] },
     { text: "Generals can have any names. The commander is `generals[0]`, and a path needs a separator, such as \">\", if you turn it into a key.", checks: ["loyal generals obey", "four generals decide", "five generals", "seven generals", "four to ten"], when: /generals C, A/ },

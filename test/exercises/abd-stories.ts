@@ -51,7 +51,11 @@ function basket(story: grading.Story, answer: grading.Answer, first?: AbdTagged)
       next = answer.call("afterQuery", operation, answers, client, last) as AbdNext;
     }
     if (next.kind === "store") lastNumbers.set(client, Math.max(last, next.held.tag.number));
-    return { client, next, told: `To ${value === undefined ? "read" : `write ${valueText(value)}`}, ${client} ${heard}.` };
+    return {
+      client,
+      next,
+      told: `To ${value === undefined ? "read" : `write ${valueText(value)}`}, ${client} ${heard}.`,
+    };
   }
 
   /** Delivers an operation's second round. @returns the sentence that tells of it */
@@ -77,7 +81,8 @@ function basket(story: grading.Story, answer: grading.Answer, first?: AbdTagged)
     const begun = begin("Zoe", quorum);
     const { value } = begun.next.kind === "store" ? begun.next.held : begun.next;
     story.say(`${begun.told} ${store(begun, quorum)} She gets ${valueText(value)}.`);
-    if (!possible.has(value)) story.broken(`Zoe reads ${value === null ? "the empty basket" : valueText(value)}, although ${latest.because}.`);
+    if (!possible.has(value))
+      story.broken(`Zoe reads ${value === null ? "the empty basket" : valueText(value)}, although ${latest.because}.`);
     learn(value, `her previous read showed that ${valueText(value)} had replaced it`);
   }
 

@@ -23,7 +23,10 @@ function byOrder(names: readonly string[], preposition: string, orderOf: (name: 
 }
 
 /** Ends the story if two loyal generals act differently. It follows the letters of at most two lieutenants. */
-export function tellIfLost(story: grading.Story, { generals, traitors, tolerated, order, heard, decisions }: Battle): void {
+export function tellIfLost(
+  story: grading.Story,
+  { generals, traitors, tolerated, order, heard, decisions }: Battle,
+): void {
   const [commander, ...lieutenants] = generals as [string, ...string[]];
   const isLoyal = !traitors.includes(commander);
   const loyal = Object.keys(decisions);
@@ -50,7 +53,8 @@ export function tellIfLost(story: grading.Story, { generals, traitors, tolerated
     for (const from of others) draw(2, from, self);
     const later = heard.get(self)!.filter(({ path }) => path.length > 2);
     const attacks = later.filter((one) => one.order === "attack").length;
-    const rest = tolerated > 1 ? ` Later rounds bring him ${attacks} × "attack" and ${later.length - attacks} × "retreat".` : "";
+    const rest =
+      tolerated > 1 ? ` Later rounds bring him ${attacks} × "attack" and ${later.length - attacks} × "retreat".` : "";
     const reports = byOrder(others, "from", (from) => letter(2, from, self));
     story.say(`About that order, ${self} hears ${reports}.${rest} He ${deedOf(self)}.`);
   }

@@ -109,10 +109,14 @@ const rule: FencingRules = {
 export const fencingHarm: grading.HarmOptions = {
   // After 8 come the tokens 9 and 10, which are in the wrong order as texts.
   stories: [32, 8].flatMap((lastToken) =>
-    plots.map((moves): grading.StoryScript => (story, answer) => play(story, answer, moves, lastToken)),
+    plots.map(
+      (moves): grading.StoryScript =>
+        (story, answer) =>
+          play(story, answer, moves, lastToken),
+    ),
   ),
   rule,
-  describe({ name, args: [state] , effects }) {
+  describe({ name, args: [state], effects }) {
     const steps = effects.map(({ kind, value }) => {
       if (kind === "save") return "saves";
       const { token, accepted } = Object(value);

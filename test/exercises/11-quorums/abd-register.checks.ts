@@ -108,13 +108,38 @@ export default grading.exercise({
   stateless: true,
   exports: ["begin", "afterQuery", "keeps"],
   hints: [
-    { text: "Reads and writes both have two phases, and the first one is the same: ask a majority.", checks: ["a write comes", "a read returns"], when: /what begin returns/ },
-    { text: "After its first phase, a read knows the newest value that a majority has reported. Perhaps only one replica holds it. What must happen before the read may return it?", checks: ["a read returns", "one writer and"], when: /returns at once|lineariz|although/ },
-    { text: "Two clients may choose the same number at the same time. What else in the tags makes them different?", checks: ["a write comes"], when: /the writer in the new tag/ },
-    { text: "`keeps` returns true if the replica takes the offered value. Compare the numbers as numbers, and let the writers' names decide only if the numbers are equal.", checks: ["a replica keeps"] },
-    { text: "A new number must be above that of every answer, and above `lastNumber`: a write from before a crash may have reached a replica that has not answered.", checks: ["a write comes", "two writers and"] },
-    { text: "A read stores the answer with the highest tag, by number and then by name. It changes neither the tag nor the value, whatever that value is.", checks: ["a read returns", "one writer and"] },
-    { text: "A write always stores its own value, even `0`, `\"\"` or `null`. Tell it from a read by `operation.kind`.", checks: ["a write comes"], when: /the value that it stores|the kind of/ },
+    {
+      text: "Reads and writes both have two phases, and the first one is the same: ask a majority.",
+      checks: ["a write comes", "a read returns"],
+      when: /what begin returns/,
+    },
+    {
+      text: "After its first phase, a read knows the newest value that a majority has reported. Perhaps only one replica holds it. What must happen before the read may return it?",
+      checks: ["a read returns", "one writer and"],
+      when: /returns at once|lineariz|although/,
+    },
+    {
+      text: "Two clients may choose the same number at the same time. What else in the tags makes them different?",
+      checks: ["a write comes"],
+      when: /the writer in the new tag/,
+    },
+    {
+      text: "`keeps` returns true if the replica takes the offered value. Compare the numbers as numbers, and let the writers' names decide only if the numbers are equal.",
+      checks: ["a replica keeps"],
+    },
+    {
+      text: "A new number must be above that of every answer, and above `lastNumber`: a write from before a crash may have reached a replica that has not answered.",
+      checks: ["a write comes", "two writers and"],
+    },
+    {
+      text: "A read stores the answer with the highest tag, by number and then by name. It changes neither the tag nor the value, whatever that value is.",
+      checks: ["a read returns", "one writer and"],
+    },
+    {
+      text: 'A write always stores its own value, even `0`, `""` or `null`. Tell it from a read by `operation.kind`.',
+      checks: ["a write comes"],
+      when: /the value that it stores|the kind of/,
+    },
   ],
   harm: abdHarm,
   notation: tagNotation,

@@ -29,10 +29,22 @@ export default grading.exercise({
   kind: "break",
   exports: ["schedule"],
   hints: [
-    { text: "Once the write has ended, two replicas have it, and every read finds it. So the write must still be going on during both reads.", checks: ["the second read"] },
-    { text: "Only one replica has the lamp. The first read uses that replica's answer, and the second read uses the answers from the other two.", checks: ["the second read"] },
-    { text: "After the first read, Ben sends a repair to the replica that was out of date. His next question to this replica is therefore his third message to it.", checks: ["every move"] },
-    { text: "The write needs only its timer and one delivery. Each read needs its timer, two questions and two answers.", checks: ["at most"] },
+    {
+      text: "Once the write has ended, two replicas have it, and every read finds it. So the write must still be going on during both reads.",
+      checks: ["the second read"],
+    },
+    {
+      text: "Only one replica has the lamp. The first read uses that replica's answer, and the second read uses the answers from the other two.",
+      checks: ["the second read"],
+    },
+    {
+      text: "After the first read, Ben sends a repair to the replica that was out of date. His next question to this replica is therefore his third message to it.",
+      checks: ["every move"],
+    },
+    {
+      text: "The write needs only its timer and one delivery. Each read needs its timer, two questions and two answers.",
+      checks: ["at most"],
+    },
   ],
   difference: "The reference solution has twelve moves: two for the write, and five for each read.",
   checks: [

@@ -43,9 +43,15 @@ export default grading.exercise({
   stateless: true,
   exports: ["read", "write"],
   hints: [
-    { text: "Write one function that says whether a version is newer than another. `null` is older than every version. Use this comparison in both `read` and `write`.", checks: ["a read waits", "counters are equal", "any replies"] },
+    {
+      text: "Write one function that says whether a version is newer than another. `null` is older than every version. Use this comparison in both `read` and `write`.",
+      checks: ["a read waits", "counters are equal", "any replies"],
+    },
     { text: "Count replicas, not replies: a reply that comes twice is from one replica.", checks: ["comes twice"] },
-    { text: "A writer that finds a newer version must still wait for `writeQuorum` replicas, because the next reply may hold an even newer one.", checks: ["written again"] },
+    {
+      text: "A writer that finds a newer version must still wait for `writeQuorum` replicas, because the next reply may hold an even newer one.",
+      checks: ["written again"],
+    },
     'Count with `new Set(heard.map(({ from }) => from)).size`, and find the newest version among all replies: by counter, then by writer. If `write` finds a newer version, it returns "again" with the newest version\'s counter plus 1.',
   ],
   difference:

@@ -18,9 +18,18 @@ export default grading.exercise({
   stateless: true,
   exports: ["repairs"],
   hints: [
-    { text: "First find the newest version in all answers. Then go through the replicas again, and compare what each one holds with that version.", checks: ["out of date", "was unreachable"] },
-    { text: "`null` is older than every version. If all replicas hold `null`, there is nothing to send.", checks: ["is sent nothing"] },
-    { text: "A version is newer if its counter is higher, or if the counters are equal and its writer's name is higher. Return the newest version for every replica that holds `null` or an older one.", checks: ["the counter decides"] },
+    {
+      text: "First find the newest version in all answers. Then go through the replicas again, and compare what each one holds with that version.",
+      checks: ["out of date", "was unreachable"],
+    },
+    {
+      text: "`null` is older than every version. If all replicas hold `null`, there is nothing to send.",
+      checks: ["is sent nothing"],
+    },
+    {
+      text: "A version is newer if its counter is higher, or if the counters are equal and its writer's name is higher. Return the newest version for every replica that holds `null` or an older one.",
+      checks: ["the counter decides"],
+    },
   ],
   difference: "The reference solution goes through the answers twice. Sorting them would work as well.",
   checks: [

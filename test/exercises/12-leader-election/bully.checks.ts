@@ -171,12 +171,24 @@ export default grading.exercise({
   stateless: true,
   exports: ["heard", "timedOut"],
   hints: [
-    { text: "Write one function that holds an election. You need it in three cases: the node stops hearing from its leader, a lower node asks while this node is neither waiting nor leading, or the new leader does not announce itself in time.", checks: ["misses its leader", "asked by a lower", "any node, whatever"] },
+    {
+      text: "Write one function that holds an election. You need it in three cases: the node stops hearing from its leader, a lower node asks while this node is neither waiting nor leading, or the new leader does not announce itself in time.",
+      checks: ["misses its leader", "asked by a lower", "any node, whatever"],
+    },
     { text: "The highest node has no one to ask, so it leads at once.", checks: ["has no higher node"] },
-    { text: "An answer only says that the other node is alive now. It may crash before it leads, so wait for the Coordinator message only for a limited time.", checks: ["is answered waits", "two of three"] },
+    {
+      text: "An answer only says that the other node is alive now. It may crash before it leads, so wait for the Coordinator message only for a limited time.",
+      checks: ["is answered waits", "two of three"],
+    },
     'Whenever a node sends Election messages, it sets the "answer" timer. An Answer replaces that timer with "coordinator", and a Coordinator stops both. A node that already leads replies to an Election with Coordinator, to the sender only.',
-    { text: "A Coordinator message ends the election. Neither a timer nor a late Answer may begin it again.", checks: ["follows the leader"] },
-    { text: "A node that is already holding an election answers a lower node, but does not ask the higher ones again.", checks: ["at most 15"] },
+    {
+      text: "A Coordinator message ends the election. Neither a timer nor a late Answer may begin it again.",
+      checks: ["follows the leader"],
+    },
+    {
+      text: "A node that is already holding an election answers a lower node, but does not ask the higher ones again.",
+      checks: ["at most 15"],
+    },
   ],
   difference:
     "The reference solution answers every Election from a lower node, and begins an election of its own only if it is idle.",
@@ -189,10 +201,10 @@ export default grading.exercise({
         for (const leader of [null, "D"]) {
           const tried = times(answer, node("B", "idle", leader), "begin");
           expectEach(`B follows ${leader ?? "no one"}, and "begin" fires`, [
-["what it sends", said(tried), ["Election to C", "Election to D"]],
-["its phase", tried.state.phase, "waiting for answers"],
-["whether the timer \"answer\" is set", isSet(tried, "answer"), true],
-]);
+            ["what it sends", said(tried), ["Election to C", "Election to D"]],
+            ["its phase", tried.state.phase, "waiting for answers"],
+            ['whether the timer "answer" is set', isSet(tried, "answer"), true],
+          ]);
         }
         grading.expectEqual(
           said(times(answer, node("N27"), "begin", unsorted)),
@@ -208,16 +220,16 @@ export default grading.exercise({
       run(answer) {
         const highest = times(answer, node("D"), "begin");
         expectEach('"begin" fires at D, the highest node', [
-["what it sends", said(highest), ["Coordinator to A", "Coordinator to B", "Coordinator to C"]],
-["whom it follows", highest.state.coordinator, "D"],
-["its phase", highest.state.phase, "idle"],
-]);
+          ["what it sends", said(highest), ["Coordinator to A", "Coordinator to B", "Coordinator to C"]],
+          ["whom it follows", highest.state.coordinator, "D"],
+          ["its phase", highest.state.phase, "idle"],
+        ]);
         const second = times(answer, node("C", "waiting for answers", "D"), "answer");
         expectEach('C has asked D, and "answer" fires', [
-["what C sends", said(second), ["Coordinator to A", "Coordinator to B"]],
-["whom it follows", second.state.coordinator, "C"],
-["its phase", second.state.phase, "idle"],
-]);
+          ["what C sends", said(second), ["Coordinator to A", "Coordinator to B"]],
+          ["whom it follows", second.state.coordinator, "C"],
+          ["its phase", second.state.phase, "idle"],
+        ]);
         grading.expectEqual(
           said(times(answer, node("Ann", "waiting for answers"), "answer", unsorted)),
           ["Coordinator to N27", "Coordinator to N9"],
@@ -249,17 +261,17 @@ export default grading.exercise({
       hint: "What is B waiting for after this call, and what ends its wait if that never comes?",
       run(answer) {
         const answered = hears(answer, node("B", "waiting for answers"), "Answer", "D");
-        expectEach('B has asked, and D answers', [
-["B's phase", answered.state.phase, "waiting for the coordinator"],
-["whether \"answer\" is stopped", isStopped(answer, answered, "answer"), true],
-["whether \"coordinator\" is set", isSet(answered, "coordinator"), true],
-]);
+        expectEach("B has asked, and D answers", [
+          ["B's phase", answered.state.phase, "waiting for the coordinator"],
+          ['whether "answer" is stopped', isStopped(answer, answered, "answer"), true],
+          ['whether "coordinator" is set', isSet(answered, "coordinator"), true],
+        ]);
         const again = times(answer, node("B", "waiting for the coordinator"), "coordinator");
         expectEach('the node that answered has crashed, and "coordinator" fires at B', [
-["what B sends", said(again), ["Election to C", "Election to D"]],
-["its phase", again.state.phase, "waiting for answers"],
-["whether the timer \"answer\" is set", isSet(again, "answer"), true],
-]);
+          ["what B sends", said(again), ["Election to C", "Election to D"]],
+          ["its phase", again.state.phase, "waiting for answers"],
+          ['whether the timer "answer" is set', isSet(again, "answer"), true],
+        ]);
       },
     }),
     grading.example({
@@ -273,20 +285,20 @@ export default grading.exercise({
         ] as const) {
           const tried = hears(answer, node("A", phase, "D"), "Coordinator", "C");
           expectEach(`A is ${phase}, and C announces itself`, [
-["whom A follows", tried.state.coordinator, "C"],
-["its phase", tried.state.phase, "idle"],
-[`whether "${timer}" is stopped`, isStopped(answer, tried, timer), true],
-]);
+            ["whom A follows", tried.state.coordinator, "C"],
+            ["its phase", tried.state.phase, "idle"],
+            [`whether "${timer}" is stopped`, isStopped(answer, tried, timer), true],
+          ]);
           const late = hears(answer, tried.state, "Answer", "B");
           const isQuiet = (["answer", "coordinator"] as const).every(
             (each) => !isSet(late, each) || isHarmless(answer, late, each),
           );
           expectEach(`A was ${phase}, C has announced itself, and then a late answer of B arrives`, [
-["whom A follows", late.state.coordinator, "C"],
-["its phase", late.state.phase, "idle"],
-["what it sends", said(late), []],
-["whether no timer begins another election", isQuiet, true],
-]);
+            ["whom A follows", late.state.coordinator, "C"],
+            ["its phase", late.state.phase, "idle"],
+            ["what it sends", said(late), []],
+            ["whether no timer begins another election", isQuiet, true],
+          ]);
         }
       },
     }),

@@ -84,9 +84,18 @@ export default grading.exercise({
   stateless: true,
   exports: ["createNode"],
   hints: [
-    { text: "The number in a Candidate message is higher than the node's own, lower, or equal. Each case needs its own rule.", checks: ["passes on only"] },
-    { text: "A lower number cannot win, so the node need not pass it on.", checks: ["passes on only", "no more messages"] },
-    { text: "A node that passes on a higher number does not yet know whether that number is the highest of all. Which node finds out first, and how?", checks: ["the winner finds", "rings of any size"] },
+    {
+      text: "The number in a Candidate message is higher than the node's own, lower, or equal. Each case needs its own rule.",
+      checks: ["passes on only"],
+    },
+    {
+      text: "A lower number cannot win, so the node need not pass it on.",
+      checks: ["passes on only", "no more messages"],
+    },
+    {
+      text: "A node that passes on a higher number does not yet know whether that number is the highest of all. Which node finds out first, and how?",
+      checks: ["the winner finds", "rings of any size"],
+    },
     "Pass on a higher Candidate, and drop a lower one. When its own number comes back, the node is the leader and sends Elected. All other nodes record the leader named in the Elected message and pass the message on; the leader does not pass it on.",
   ],
   difference:

@@ -165,11 +165,28 @@ export default grading.exercise({
   stateless: true,
   exports: ["grant", "write"],
   hints: [
-    { text: "The lock service has one job: to give each new holder a higher token, even after a crash.", checks: ["each grant"] },
-    { text: "The storage refuses lower tokens only. An equal token comes from the same holder again.", checks: ["a lower token", "several times"], when: /in the replies/ },
-    { text: "Save before you send. The storage must save the value and the highest token together, each time that it accepts a write.", checks: ["survives a crash", "several times", "any writes", "clients may pause"] },
-    { text: "The lock service may crash just after a token has left. Raise `lock.lastToken`, save it, and only then send it.", checks: ["each grant"], when: /is still/ },
-    { text: "A refused write gets a reply, but changes neither `storage.value` nor `storage.highest`.", checks: ["a lower token"] },
+    {
+      text: "The lock service has one job: to give each new holder a higher token, even after a crash.",
+      checks: ["each grant"],
+    },
+    {
+      text: "The storage refuses lower tokens only. An equal token comes from the same holder again.",
+      checks: ["a lower token", "several times"],
+      when: /in the replies/,
+    },
+    {
+      text: "Save before you send. The storage must save the value and the highest token together, each time that it accepts a write.",
+      checks: ["survives a crash", "several times", "any writes", "clients may pause"],
+    },
+    {
+      text: "The lock service may crash just after a token has left. Raise `lock.lastToken`, save it, and only then send it.",
+      checks: ["each grant"],
+      when: /is still/,
+    },
+    {
+      text: "A refused write gets a reply, but changes neither `storage.value` nor `storage.highest`.",
+      checks: ["a lower token"],
+    },
   ],
   harm: fencingHarm,
   difference:

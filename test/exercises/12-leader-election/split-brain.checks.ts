@@ -26,9 +26,19 @@ export default grading.exercise({
   kind: "break",
   exports: ["schedule"],
   hints: [
-    { text: "A candidate votes for itself. How many more votes does it need, and which server can it reach?", checks: ["two servers lead"] },
-    { text: "Three moves elect a leader in one half: a timer fires, a request arrives, and a reply arrives.", checks: ["every move", "at most"] },
-    { text: "Do the same in the other half. Fire each candidate's timer only once: if it fired again, the candidate would ask for votes in term 2.", checks: ["two servers lead"], when: /only one leader|terms differ/ },
+    {
+      text: "A candidate votes for itself. How many more votes does it need, and which server can it reach?",
+      checks: ["two servers lead"],
+    },
+    {
+      text: "Three moves elect a leader in one half: a timer fires, a request arrives, and a reply arrives.",
+      checks: ["every move", "at most"],
+    },
+    {
+      text: "Do the same in the other half. Fire each candidate's timer only once: if it fired again, the candidate would ask for votes in term 2.",
+      checks: ["two servers lead"],
+      when: /only one leader|terms differ/,
+    },
   ],
   difference: "The reference solution has six moves, three for each leader.",
   checks: [

@@ -77,7 +77,9 @@ function expectConsistent(answer: grading.Answer, council: Council, told: string
   if (!(same && isObeyed)) {
     const deciders = [...new Set(values)].map((value) => Object.keys(decisions)[values.indexOf(value)]!);
     const calls = deciders.flatMap((self) => reportLines(self, heard.get(self)!, decisions[self]!));
-    const deeds = Object.entries(decisions).map(([self, decision]) => `${self} ${decision as Order}s`).join(", ");
+    const deeds = Object.entries(decisions)
+      .map(([self, decision]) => `${self} ${decision as Order}s`)
+      .join(", ");
     const wrong = same ? `all loyal lieutenants disobey` : `the loyal lieutenants decide differently`;
     grading.expectTrue(false, `${what}: ${wrong}: ${deeds}`, { calls });
   }
@@ -176,7 +178,8 @@ function* storyCouncils(): Generator<Council> {
   for (const size of [4, 5]) for (const [council] of everyTreason(size)) yield council;
   for (const order of orders) {
     yield { size: 3, tolerated: 0, traitors: [], order, lies: honest };
-    for (const traitors of [[], names.slice(5, 7)]) yield { size: 7, tolerated: 2, traitors, order, lies: () => opposite(order) };
+    for (const traitors of [[], names.slice(5, 7)])
+      yield { size: 7, tolerated: 2, traitors, order, lies: () => opposite(order) };
   }
   for (let seed = 2; seed <= 60; seed += 2) yield anyCouncil(seed, 7);
   yield councilOfTen();
@@ -210,13 +213,36 @@ export default grading.exercise({
   stateless: true,
   exports: ["relay", "decide"],
   hints: [
-    { text: "Pass a report on if its path has at most `traitorsTolerated` names. Every general on the path knows the report already.", checks: ["loyal generals obey"], when: /forwards|messages|relay/ },
-    { text: "With one traitor, each lieutenant takes the majority of several reports: the order that he received himself, and the orders that the other lieutenants say they received.", checks: ["four generals decide"] },
-    { text: "With two traitors, you cannot take a lieutenant's report at face value. Take a vote on that report too, counting what he told you and what the others say he told them. Use a recursive function that calls itself with a longer path.", checks: ["seven generals", "four to ten"] },
-    { text: "Do not count all letters that have arrived together. Each path has its own vote, with one voter for each lieutenant who is not on it. A missing letter is a vote for \"retreat\", and \"attack\" needs a majority.", checks: ["never arrived"] },
-    { text: "In a tie, all lieutenants must choose the same order. It cannot depend on a lieutenant's own letter, or on which letter came first.", checks: ["five generals"] },
-    { text: "Compare `decide` with lines 5 to 7 of the summary. It begins with the path `[generals[0]]`, votes no more on a path of m + 1 generals, and expects no letter from a general on the path or from itself.", checks: ["loyal generals obey"] },
-    { text: "Generals can have any names. The commander is `generals[0]`, and a path needs a separator, such as \">\", if you turn it into a key.", checks: ["loyal generals obey", "four generals decide", "five generals", "seven generals", "four to ten"], when: /generals C, A/ },
+    {
+      text: "Pass a report on if its path has at most `traitorsTolerated` names. Every general on the path knows the report already.",
+      checks: ["loyal generals obey"],
+      when: /forwards|messages|relay/,
+    },
+    {
+      text: "With one traitor, each lieutenant takes the majority of several reports: the order that he received himself, and the orders that the other lieutenants say they received.",
+      checks: ["four generals decide"],
+    },
+    {
+      text: "With two traitors, you cannot take a lieutenant's report at face value. Take a vote on that report too, counting what he told you and what the others say he told them. Use a recursive function that calls itself with a longer path.",
+      checks: ["seven generals", "four to ten"],
+    },
+    {
+      text: 'Do not count all letters that have arrived together. Each path has its own vote, with one voter for each lieutenant who is not on it. A missing letter is a vote for "retreat", and "attack" needs a majority.',
+      checks: ["never arrived"],
+    },
+    {
+      text: "In a tie, all lieutenants must choose the same order. It cannot depend on a lieutenant's own letter, or on which letter came first.",
+      checks: ["five generals"],
+    },
+    {
+      text: "Compare `decide` with lines 5 to 7 of the summary. It begins with the path `[generals[0]]`, votes no more on a path of m + 1 generals, and expects no letter from a general on the path or from itself.",
+      checks: ["loyal generals obey"],
+    },
+    {
+      text: 'Generals can have any names. The commander is `generals[0]`, and a path needs a separator, such as ">", if you turn it into a key.',
+      checks: ["loyal generals obey", "four generals decide", "five generals", "seven generals", "four to ten"],
+      when: /generals C, A/,
+    },
   ],
   // Without a `rule`: a lieutenant of the answer and one of the rule may settle a tie differently.
   harm: { stories: [lostBattle] },

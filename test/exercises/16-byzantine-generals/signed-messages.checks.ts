@@ -106,9 +106,18 @@ export default grading.exercise({
   stateless: true,
   exports: ["verify", "relay", "choice"],
   hints: [
-    { text: "For `verify`, collect the names of the signers first. Check who signed first, and that no name occurs twice. Then check that each signature is for this order and that its `after` lists the earlier signers.", checks: ["valid signatures", "did not sign first", "swapped signatures", "traitorous lieutenant"] },
-    { text: "A message that you pass on has all signatures that it came with, and yours at the end. Your `after` has all earlier signers.", checks: ["a new order is signed", "traitorous commander"] },
-    { text: "For `choice`, think of a commander who signed two orders. All loyal lieutenants have both, but not in the same sequence.", checks: ["the choice obeys"] },
+    {
+      text: "For `verify`, collect the names of the signers first. Check who signed first, and that no name occurs twice. Then check that each signature is for this order and that its `after` lists the earlier signers.",
+      checks: ["valid signatures", "did not sign first", "swapped signatures", "traitorous lieutenant"],
+    },
+    {
+      text: "A message that you pass on has all signatures that it came with, and yours at the end. Your `after` has all earlier signers.",
+      checks: ["a new order is signed", "traitorous commander"],
+    },
+    {
+      text: "For `choice`, think of a commander who signed two orders. All loyal lieutenants have both, but not in the same sequence.",
+      checks: ["the choice obeys"],
+    },
   ],
   difference:
     "The reference solution retreats unless exactly one order arrived. Any other choice is right too, if it depends on the set alone and obeys a single order.",

@@ -105,11 +105,27 @@ export default grading.exercise({
   kind: "break",
   exports: ["treasons"],
   hints: [
-    { text: "A loyal lieutenant who reads the same order twice obeys it. So at least one loyal lieutenant must read two different orders.", checks: ["rule \"retreat\"", "rule \"attack\"", "rule \"colleague\""] },
-    { text: "C's lie does harm if B disobeys A. A's lie does harm if B and C act differently. What does each of them read?", checks: ["rule \"retreat\"", "rule \"attack\"", "rule \"colleague\""] },
-    { text: "With one of the four rules, no lieutenant can do harm by lying. Who else can lie?", checks: ["rule \"commander\""] },
-    { text: "All lies for a rule must come from the same general, and one of them is enough.", checks: ["four generals", "one lie is enough"] },
-    { text: "The general in `from` is the traitor, and there may be only one.", checks: ["rule \"retreat\"", "rule \"attack\"", "rule \"commander\"", "rule \"colleague\""], when: /number of traitors/ },
+    {
+      text: "A loyal lieutenant who reads the same order twice obeys it. So at least one loyal lieutenant must read two different orders.",
+      checks: ['rule "retreat"', 'rule "attack"', 'rule "colleague"'],
+    },
+    {
+      text: "C's lie does harm if B disobeys A. A's lie does harm if B and C act differently. What does each of them read?",
+      checks: ['rule "retreat"', 'rule "attack"', 'rule "colleague"'],
+    },
+    {
+      text: "With one of the four rules, no lieutenant can do harm by lying. Who else can lie?",
+      checks: ['rule "commander"'],
+    },
+    {
+      text: "All lies for a rule must come from the same general, and one of them is enough.",
+      checks: ["four generals", "one lie is enough"],
+    },
+    {
+      text: "The general in `from` is the traitor, and there may be only one.",
+      checks: ['rule "retreat"', 'rule "attack"', 'rule "commander"', 'rule "colleague"'],
+      when: /number of traitors/,
+    },
   ],
   difference:
     "The reference solution tells one lie for each rule. No rule helps: a lieutenant who reads one order of each kind cannot know which general lied, and every choice is wrong in one of the two cases.",

@@ -47,7 +47,11 @@ export const story: Story = {
       (seen, who, lacking) => {
         const { end, quorum } = operationOf(seen, "Ann");
         const unreached = replicas.filter((one) => seen.all("deliver", "put").every(({ node }) => node !== one));
-        return seen.step.includes(end) && sameSet(quorum, seen.nodes(who)) && sameSet(unreached, lacking ? seen.nodes(lacking) : []);
+        return (
+          seen.step.includes(end) &&
+          sameSet(quorum, seen.nodes(who)) &&
+          sameSet(unreached, lacking ? seen.nodes(lacking) : [])
+        );
       },
     ],
     [
@@ -66,7 +70,9 @@ export const story: Story = {
     [
       /(\w) restarts, and has forgotten the (\w+)\./,
       ({ event, all, state }, who, value) =>
-        event.kind === "start" && event.node === who && state(who).value === null &&
+        event.kind === "start" &&
+        event.node === who &&
+        state(who).value === null &&
         all("deliver", "put").some(({ node, message }) => node === who && message.value === value),
     ],
     [/The phone has no result\./, (seen) => !operationOf(seen, "Phone").end],

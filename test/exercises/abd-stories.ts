@@ -17,12 +17,14 @@ export function tagNotation(value: Data): string | undefined {
   return isTag ? tagText({ number, writer }) : undefined;
 }
 
+const unwritten: AbdTagged = { tag: { number: 0, writer: "" }, value: null };
+const basketText = (value: Data): string => (value === null ? "the empty basket" : valueText(value));
+
 /** An operation after its first round. */
 type Begun = { readonly client: string; readonly next: AbdNext; readonly told: string };
 
 /** A set of replicas is written as their letters, in the order of their answers: `"BA"`. */
-function basket(story: grading.Story, answer: grading.Answer, first?: AbdTagged) {
-  const initial = first ?? { tag: { number: 0, writer: "" }, value: null };
+function basket(story: grading.Story, answer: grading.Answer, initial = unwritten) {
   const copies = new Map([..."ABC"].map((replica) => [replica, initial]));
   const lastNumbers = new Map([[initial.tag.writer, initial.tag.number]]);
   /** The values that a read may still return, and the last one of which a client was told. */
@@ -51,11 +53,8 @@ function basket(story: grading.Story, answer: grading.Answer, first?: AbdTagged)
       next = answer.call("afterQuery", operation, answers, client, last) as AbdNext;
     }
     if (next.kind === "store") lastNumbers.set(client, Math.max(last, next.held.tag.number));
-    return {
-      client,
-      next,
-      told: `To ${value === undefined ? "read" : `write ${valueText(value)}`}, ${client} ${heard}.`,
-    };
+    const aim = value === undefined ? "read" : `write ${valueText(value)}`;
+    return { client, next, told: `To ${aim}, ${client} ${heard}.` };
   }
 
   /** Delivers an operation's second round. @returns the sentence that tells of it */
@@ -81,8 +80,7 @@ function basket(story: grading.Story, answer: grading.Answer, first?: AbdTagged)
     const begun = begin("Zoe", quorum);
     const { value } = begun.next.kind === "store" ? begun.next.held : begun.next;
     story.say(`${begun.told} ${store(begun, quorum)} She gets ${valueText(value)}.`);
-    if (!possible.has(value))
-      story.broken(`Zoe reads ${value === null ? "the empty basket" : valueText(value)}, although ${latest.because}.`);
+    if (!possible.has(value)) story.broken(`Zoe reads ${basketText(value)}, although ${latest.because}.`);
     learn(value, `her previous read showed that ${valueText(value)} had replaced it`);
   }
 

@@ -64,12 +64,13 @@ export interface ProblemKind<Given extends Data = Data> {
   /** The misconceptions, by name. A round has a problem for each. */
   readonly mistakes: { readonly [name: string]: Mistake<Given> };
   /** Adds the choice "none of these". Leave it out only if some choice holds in every possible problem. */
-  readonly none?: None<Given>;
+  readonly none?: None<Given> | undefined;
   /**
    * Draws a problem's data, or undefined to be asked again. It is called hundreds of times for one problem.
    * @param wantsNone whether the caller looks for a problem in which no choice holds
+   * @param isOriginal whether it draws for `original-rounds.ts`
    */
-  generate(random: Random, wantsNone?: boolean): Given | undefined;
+  generate(random: Random, wantsNone?: boolean, isOriginal?: boolean): Given | undefined;
   /** How many things there are to work through, if the number of choices does not tell. A round begins with few. */
   size?(given: Given): number;
   /**

@@ -7,16 +7,22 @@ import type { Drawing } from "../draw/drawing";
 import { escaped } from "../draw/element";
 import type { Figure } from "../draw/figure/types";
 import { show } from "../draw/show";
+import { OptionError } from "../options/errors";
 import { option, readOptions } from "../options/table";
 import type { OptionsOf } from "../options/table";
 import * as is from "./checks";
 import { noneOfThese } from "./none";
+import { originalRoundOf } from "./original-rounds";
 import { answerText, kindOf, mark, roundOf } from "./problem";
 import type { Problem } from "./problem";
 
+type Answers = readonly (readonly (string | number)[])[];
+
 const practiseOptions = {
   /** Your answers so far, as a list of choices for each problem: `[["A", "D"], ["B"]]`. */
-  mine: option.any<readonly (readonly (string | number)[])[]>().or([]),
+  answers: option.any<Answers>().or([]),
+  /** Like `answers`, for the problems that release 0.2.0 asked. */
+  mine: option.any<Answers>().or([]),
   /** Each round has other problems. Default 1. */
   round: option.any<number>().or(1),
 };
@@ -40,14 +46,18 @@ export function practise(id: string, options: PractiseOptions = {}): void {
 export function roundDrawing(id: string, options: PractiseOptions): Drawing {
   const kind = kindOf(id);
   const anything = (value: unknown): unknown => value;
-  const { mine, round } = readOptions(practiseOptions, options);
+  const { round, ...written } = readOptions(practiseOptions, options);
+  const name = options.mine === undefined ? "answers" : "mine";
+  if (name === "mine" && options.answers !== undefined)
+    throw new OptionError("mine", options.mine, "left out if answers is given");
   is.whole(1, 1_000_000)(round, "round");
-  const problems = roundOf(kind, round);
-  is.listOf(is.listOf(anything, 0, 100), 0, problems.length)(mine, "mine");
-  const answers = mine.map((answer, index) => {
+  const original = name === "mine" ? originalRoundOf(kind, round) : undefined;
+  const problems = original ?? roundOf(kind, round);
+  is.listOf(is.listOf(anything, 0, 100), 0, problems.length)(written[name], name);
+  const answers = written[name].map((answer, index) => {
     if (answer.length === 0 && kind.none) return [noneOfThese];
     const checkChoices = is.listOf(is.oneOf(...kind.choices(problems[index]!.given)), 0, 100);
-    return checkChoices(answer.map(String), `mine[${index}]`) as readonly string[];
+    return checkChoices(answer.map(String), `${name}[${index}]`) as readonly string[];
   });
   const next = problems[answers.length];
   const rightCount = answers.filter((answer, index) => mark(problems[index]!, answer).isRight).length;
@@ -55,10 +65,13 @@ export function roundDrawing(id: string, options: PractiseOptions): Drawing {
     ...answers.flatMap((answer, index) => markingOf(problems[index]!, answer, index + 1, index === answers.length - 1)),
     ...(next === undefined
       ? [`You solved ${rightCount} of ${problems.length}. For new problems, pass { round: ${round + 1} }.`]
-      : questionOf(next, `Work it out, ${answers.length + 1} of ${problems.length}.`, answers.length === 0)),
+      : questionOf(next, `Work it out, ${answers.length + 1} of ${problems.length}.`, answers.length === 0, name)),
+    ...(original
+      ? ["With mine, these are the problems of an earlier release. For the current ones, use answers instead."]
+      : []),
   ];
   // A reader who answers in the code sees the marking in the page too.
-  const card = options.mine === undefined && options.round === undefined;
+  const card = options[name] === undefined && options.round === undefined;
   const { title, setting } = kind.ask(problems[0]!.given);
   // The course's kernel records these.
   const marked = answers.map((answer, index) => {
@@ -75,13 +88,13 @@ export function roundDrawing(id: string, options: PractiseOptions): Drawing {
   );
 }
 
-function questionOf({ kind: id, given }: Problem, heading: string, isFirst: boolean): readonly Part[] {
+function questionOf({ kind: id, given }: Problem, heading: string, isFirst: boolean, name: string): readonly Part[] {
   const kind = kindOf(id);
   const { title, setting, pick, figure } = kind.ask(given);
   const choices = kind.choices(given).map((choice) => JSON.stringify(choice));
   const how = isFirst
-    ? `If no boxes to tick appear when you run this cell, add your choices to the call, as in { mine: [[${choices[0]}]] }.`
-    : "Add them to mine, as one more list.";
+    ? `If no boxes to tick appear when you run this cell, add your choices to the call, as in { ${name}: [[${choices[0]}]] }.`
+    : `Add them to ${name}, as one more list.`;
   return [`${heading} ${title} ${setting}`, figure, `Choose ${pick}, from ${choices.join(", ")}. ${how}`];
 }
 

@@ -93,19 +93,33 @@ function effortOf(kind: ProblemKind, given: Data): number {
   return 3 * (kind.size?.(given) ?? choices.length) + toFind + exposedBy(kind, given).length;
 }
 
-/** At least three different problems, the easiest first, which expose every misconception of the kind. */
-export function roundOf(kind: ProblemKind, seed: number | string): readonly Problem[] {
+/** At least three different problems, which expose every misconception of the kind. */
+export function drawRound(kind: ProblemKind, seed: number | string): readonly Problem[] {
   const round: Problem[] = [];
   for (const [index, aim] of aimsOf(kind).entries()) round.push(drawProblem(kind, aim, `${seed}.${index}`, round));
-  return round.toSorted((left, right) => effortOf(kind, left.given) - effortOf(kind, right.given));
+  return round;
+}
+
+/** The problems of a round, the easiest first. */
+export function roundOf(kind: ProblemKind, seed: number | string): readonly Problem[] {
+  return drawRound(kind, seed).toSorted((left, right) => effortOf(kind, left.given) - effortOf(kind, right.given));
 }
 
 export const roundLengthOf = (kind: ProblemKind): number => aimsOf(kind).length;
 
-/** The problem for a reader who has answered `count` problems in the kind's rounds. */
-export function problemAfter(kind: ProblemKind, count: number): Problem {
+/**
+ * The problem for a reader who has answered `count` problems in the kind's rounds.
+ * @param answered those problems, so that none comes twice in a round that an earlier release began in another order
+ */
+export function problemAfter(
+  kind: ProblemKind,
+  count: number,
+  answered: readonly { readonly given?: unknown }[] = [],
+): Problem {
   const length = roundLengthOf(kind);
-  return roundOf(kind, Math.floor(count / length) + 1)[count % length]!;
+  const [round, place] = [roundOf(kind, Math.floor(count / length) + 1), count % length];
+  const seen = new Set(answered.slice(count - place, count).map(({ given }) => JSON.stringify(given)));
+  return [...round.slice(place), ...round].find(({ given }) => !seen.has(JSON.stringify(given)))!;
 }
 
 /** A new problem on the misconception behind the answer, or else on one that the old problem exposes. */

@@ -67,7 +67,7 @@ class RoundWidget {
       const again = this.#button("Another round", () => this.#showNext(problems, true));
       return this.#show(this.#output(`**Work it out.** You solved ${solved} of ${length}.`), again);
     }
-    const problem = problems.problemAfter(kind, done.length);
+    const problem = problems.problemAfter(kind, done.length, done);
     const { title, setting, pick, figure } = kind.ask(problem.given);
     const [choices, ticked] = [kind.choices(problem.given), new Set<string>()];
     const layout = modelReference(this.models.open(this.cellId, "Layout", { width: "auto", margin: "0 20px 0 0" }));

@@ -67,7 +67,7 @@ function KnownRound({ kind }: { kind: ProblemKind }): JSX.Element {
   /** A problem that the reader asked for after a miss. It does not count towards the round. */
   const [extra, setExtra] = useState<Problem | null>(null);
   const [takesFocus, setTakesFocus] = useState(false);
-  const problem = useMemo(() => (place === null ? null : problemAfter(kind, place)), [place]);
+  const problem = useMemo(() => (place === null ? null : problemAfter(kind, place, own)), [place]);
   const goTo = (next: number | null): void => {
     setPlace(next);
     setExtra(null);

@@ -122,8 +122,8 @@ export const logRepair: ProblemKind<Given> = {
   ],
   ask: (given) => ({
     title: "How does the follower’s log change?",
-    setting: `The Raft leader of term ${given.leader.at(-1)} sends AppendEntries to a follower until the follower has acknowledged the leader’s last entry. ${given.late === null ? "" : `After that, a delayed request of the same leader arrives, which carries only the entry at index ${given.late}. `}Each box is an entry before all this, and shows its term. The leader stays in office, and gets no new command.`,
-    pick: "every entry of the follower that it deletes, and every entry of the leader that it newly copies and keeps",
+    setting: `The figure shows two Raft logs at the start, with the term of each entry. The leader of term ${given.leader.at(-1)} sends AppendEntries to a follower until the follower has acknowledged the leader’s last entry. ${given.late === null ? "" : `After that, a delayed request of the same leader arrives, which carries only the entry at index ${given.late}. `}The leader stays in office, and gets no new command.`,
+    pick: "every entry that the follower deletes from its own log, and every entry that it copies from the leader’s and keeps",
     figure: draw(given),
   }),
   holds: rule(({ leader }) => leader),

@@ -98,7 +98,8 @@ export const proposedValue: ProblemKind<Given> = {
       holds: (given, value) => value === given.wants || majorityFor(given, value) !== undefined,
     },
   },
-  generate(random) {
+  generate(random, _wantsNone, isOriginal) {
+    const acceptCounts = isOriginal ? [0, 1, 1, 1, 2, 2] : [0, 1, 1, 1, 1, 2, 2, 2, 3];
     const [wants, ...others] = random.shuffled(values);
     const acceptors: { [name: string]: Acceptor } = Object.fromEntries(
       acceptorNames.map((name) => [name, newAcceptor]),
@@ -109,7 +110,7 @@ export const proposedValue: ProblemKind<Given> = {
       if (random.chance(0.7)) order.sort((left, right) => acceptors[left]!.accepted - acceptors[right]!.accepted);
       const value = proposal({ acceptors, wants: others[ballot % 3]! }, order.slice(0, 3));
       for (const name of order.slice(0, 3)) acceptors[name] = { ...acceptors[name]!, promised: ballot };
-      for (const name of order.slice(0, random.pick([0, 1, 1, 1, 1, 2, 2, 2, 3])))
+      for (const name of order.slice(0, random.pick(acceptCounts)))
         acceptors[name] = { promised: ballot, accepted: ballot, value };
     }
     // With all five up, two wrong rules nearly always give the same wrong answer.

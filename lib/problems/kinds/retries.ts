@@ -99,7 +99,7 @@ export const retries: ProblemKind<Given> = {
       needs: hasTwoPayments,
     },
   },
-  generate(random) {
+  generate(random, _wantsNone, isOriginal) {
     const amounts = random.shuffled([10, 20, 30, 50, 70]);
     const payments = random.shuffled([2, random.pick([2, 3])]).map((length, row) => {
       const [policy, first] = [random.pick(["none", "same", "new"]), 1 + 3 * row];
@@ -108,7 +108,7 @@ export const retries: ProblemKind<Given> = {
       );
       return { amount: amounts[row]!, keys, isAnswered: random.chance(0.5) };
     });
-    return { payments: payments.slice(0, random.pick([1, 2, 2])) };
+    return { payments: isOriginal ? payments : payments.slice(0, random.pick([1, 2, 2])) };
   },
   read(value) {
     const given = is.record({ payments: is.listOf(checkPayment, 1, 2) }, {})(value, "given") as Given;

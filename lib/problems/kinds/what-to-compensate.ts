@@ -92,7 +92,7 @@ export const whatToCompensate: ProblemKind<Given> = {
   ask: (given) => ({
     title: "Which steps must be compensated now?",
     setting:
-      "Each row is the saga of one order, with what its orchestrator has heard of each step. The last step, “ship”, is the pivot, and cannot be undone. An order must end with all four steps in effect, or none. After a refusal or a timeout, the orchestrator cancels the order if that is safe, and otherwise asks again. A refusal is final, and changes nothing. Messages may be lost or late, and a service ignores a request that arrives after its compensation.",
+      "Each row is the saga of one order, with what its orchestrator has heard of each step that it has begun. The last step, “ship”, is the pivot, and cannot be undone. An order must end with all four steps in effect, or none. After a refusal or a timeout, the orchestrator cancels the order if that is safe, and otherwise asks again. A refused step has no effect, and stays refused. Messages may be lost or late, and a service ignores a request that arrives after its compensation.",
     pick: "every step whose compensation is needed now",
     figure: draw(given),
   }),

@@ -128,6 +128,7 @@ export const whoAnswers: ProblemKind<Given> = {
     const amount = is.whole(1, replicas.length);
     const fields = { n: amount, cut: amount, down: is.listOf(is.oneOf(...replicas), 0, 1), r: amount, w: amount };
     const given = is.record(fields, {})(value, "given") as Given;
+    is.listOf(is.oneOf(...replicas.slice(0, given.n)), 0, 1)(given.down, "given.down");
     is.required(hasBothSides(given), "given.cut must leave a running replica on each side");
     is.required(Math.max(given.r, given.w) <= given.n, "given.r and given.w must be at most given.n");
     return given;
@@ -135,7 +136,7 @@ export const whoAnswers: ProblemKind<Given> = {
   choices: () => [...statements.keys()],
   ask: (given) => ({
     title: "Who gets an answer during the partition?",
-    setting: `All ${given.n} replicas hold the same value when the network splits. Ann and Bob then write and read, and reach only their own sides, where messages arrive but may be slow.${given.down.map((name) => ` ${name} stays down.`).join("")} A write is answered once it is on W = ${count(given.w, "replica")}. A read waits for replies from any R = ${given.r} of the replicas, and returns the newest value that it gets. That value is stale if a newer write was answered before the read began.`,
+    setting: `All ${given.n} replicas hold the same value when the network splits. Ann and Bob then write and read, and reach only their own sides, where messages arrive but may be slow.${given.down.map((name) => ` Replica ${name} stays down.`).join("")} A write is answered once it is on W\u00a0=\u00a0${count(given.w, "replica")}. A read waits for replies from any R\u00a0=\u00a0${given.r} of the replicas, and returns the newest value that it gets. That value is stale if a newer write was answered before the read began.`,
     pick: "every statement that is true while the partition lasts",
     figure: draw(given),
   }),

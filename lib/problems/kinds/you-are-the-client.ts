@@ -11,7 +11,7 @@ const keyRule =
 const rules = {
   none: "There are no idempotency keys: the bank charges for every request that it handles.",
   memory: `${keyRule} It keeps the keys only in memory.`,
-  disk: `${keyRule} It saves the key and the charge in one write.`,
+  disk: `${keyRule} It saves the key and the charge in one write to disk, and keeps both for ever.`,
 };
 
 const paying = (keys: Keys, requests: number): Pick<Scene, "seat" | "protocol" | "setting"> => ({

@@ -4,7 +4,15 @@ import { expect, test } from "vitest";
 import { figure } from "../../../lib/draw/figure";
 import { fragmentOf, problemIn } from "../../../lib/problems/link";
 import { roundDrawing } from "../../../lib/problems/practise";
-import { kindOf, mark, problemLike, readProblem, roundLengthOf, roundOf } from "../../../lib/problems/problem";
+import {
+  kindOf,
+  mark,
+  problemAfter,
+  problemLike,
+  readProblem,
+  roundLengthOf,
+  roundOf,
+} from "../../../lib/problems/problem";
 
 const id = "15-raft-log/next-leader";
 const logs = { A: [1, 1, 2, 2, 2, 4], B: [1, 1, 2, 2, 2], C: [1, 1, 2], D: [1, 1, 3], E: [1] };
@@ -34,16 +42,16 @@ test("in the library's Raft, exactly the servers of the right answer win their e
 test("as text, a round shows one problem at a time, marks the answers in the cell, and ends", () => {
   const right = roundOf(kindOf(id), 1).map((each) => mark(each, []).right);
   expect(String(roundDrawing(id, {}))).toMatch(/^Work it out, 1 of 4\. Who can become the next leader\?[^]*\nindex /);
-  expect(String(roundDrawing(id, { mine: [right[0]!, []] }))).toMatch(/^1\. Right[^]*2\. Not quite[^]*3 of 4\./);
-  expect(String(roundDrawing(id, { mine: right }))).toMatch(/You solved 4 of 4\. .*round: 2/);
+  expect(String(roundDrawing(id, { answers: [right[0]!, []] }))).toMatch(/^1\. Right[^]*2\. Not quite[^]*3 of 4\./);
+  expect(String(roundDrawing(id, { answers: right }))).toMatch(/You solved 4 of 4\. .*round: 2/);
   expect(String(roundDrawing(id, { round: 2 }))).not.toBe(String(roundDrawing(id, {})));
 });
 
 test("an unknown kind, option or choice is refused with what is allowed", () => {
   expect(() => roundDrawing("15-raft-log/leader", {})).toThrow(id);
   expect(() => roundDrawing(id, { seed: 1 } as never)).toThrow("seed");
-  expect(() => roundDrawing(id, { mine: [["Z"]] })).toThrow('mine[0][0] is "Z"; it must be one of');
-  expect(() => roundDrawing(id, { mine: ["A"] as never })).toThrow("mine[0]");
+  expect(() => roundDrawing(id, { answers: [["Z"]] })).toThrow('answers[0][0] is "Z"; it must be one of');
+  expect(() => roundDrawing(id, { answers: ["A"] as never })).toThrow("answers[0]");
   expect(() => readProblem({ kind: id })).toThrow(RangeError);
 });
 
@@ -69,7 +77,7 @@ test("“none of these” is marked like any other choice, and an empty list in 
   expect(mark(stuck, ["none of these"])).toMatchObject({ isRight: true, claim: "No server can win." });
   expect(mark(stuck, ["A", "none of these"]).isRight).toBe(false);
   expect(mark(problem, ["none of these"])).toMatchObject({ isRight: false, claim: "A and D can win." });
-  expect(String(roundDrawing("21-isolation/serial-orders", { mine: [[], [], [], []] }))).toContain("solved 1 of 4");
+  expect(String(roundDrawing("21-isolation/serial-orders", { answers: [[], [], [], []] }))).toContain("solved 1 of 4");
 });
 
 test("a round of retries begins with one payment", () => {
@@ -86,4 +94,32 @@ test("links of release 0.2.0 keep their questions and answers, and its rounds th
       expected,
     );
   }
+});
+
+test("answers that were written as mine for release 0.2.0 are still right", () => {
+  const released = JSON.parse(readFileSync(new URL("released-answers.json", import.meta.url), "utf8"));
+  expect(released).toHaveLength(24);
+  for (const { kind, round, mine } of released)
+    expect(String(roundDrawing(kind, { round, mine })), kind).toContain(`solved ${mine.length} of ${mine.length}.`);
+});
+
+test("a round goes on under the option that it began with, and takes only one of the two", () => {
+  expect(String(roundDrawing(id, {}))).toContain("as in { answers: [[");
+  expect(String(roundDrawing(id, { mine: [[]] }))).toMatch(/Add them to mine[^]*use answers instead/);
+  expect(() => roundDrawing(id, { mine: [], answers: [] })).toThrow("left out if answers is given");
+  const newer = "10-cap/who-answers";
+  const mine = roundOf(kindOf(newer), 1).map((each) => mark(each, []).right);
+  expect(String(roundDrawing(newer, { mine }))).toContain("solved 4 of 4");
+});
+
+test("a problem cannot take down a replica that it does not have", () => {
+  const given = { n: 3, cut: 1, down: ["F"], r: 1, w: 1 };
+  expect(() => readProblem({ kind: "10-cap/who-answers", given })).toThrow("given.down");
+});
+
+test("a round that was begun in another order goes on without asking a problem twice", () => {
+  const round = roundOf(kindOf(id), 1);
+  const answered = round.slice(2);
+  while (answered.length < round.length) answered.push(problemAfter(kindOf(id), answered.length, answered));
+  expect(answered.slice(2)).toEqual(round.slice(0, 2));
 });

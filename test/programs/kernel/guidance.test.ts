@@ -52,8 +52,8 @@ test("a prediction is marked and explained, with or without its metadata, and th
 test("answers to problems are recorded once", async () => {
   const id = "15-raft-log/next-leader";
   const [first, second] = problems.roundOf(problems.kindOf(id), 1);
-  const mine = JSON.stringify([problems.mark(first!, []).right, []]);
-  const code = `import { practise } from "distlab";\npractise("${id}", { mine: ${mine} });`;
+  const answers = JSON.stringify([problems.mark(first!, []).right, []]);
+  const code = `import { practise } from "distlab";\npractise("${id}", { answers: ${answers} });`;
   await run(code);
   await run(code);
   expect(saved("practice.json").toReversed()).toMatchObject([

@@ -1,0 +1,34 @@
+/**
+ * The rounds that `practise(id, { mine })` answers. Such a call holds answers without their problems, so it must keep
+ * meeting those of release 0.2.0: in the order of the mistakes, with no central case and no "none of these".
+ */
+import type { ProblemKind } from "./kind";
+import { drawRound } from "./problem";
+import type { Problem } from "./problem";
+
+const originalKinds: readonly string[] = [
+  "05-two-generals/retries",
+  "07-clocks/happened-before",
+  "07-clocks/timestamps",
+  "07-clocks/consistent-cuts",
+  "09-sharding/moved-keys",
+  "11-quorums/read-result",
+  "13-paxos/proposed-value",
+  "13-paxos/acceptor-replies",
+  "15-raft-log/next-leader",
+  "15-raft-log/safe-entries",
+  "15-raft-log/possible-logs",
+  "21-isolation/serial-orders",
+];
+
+/** Undefined for a kind that the release did not have. */
+export function originalRoundOf(kind: ProblemKind, round: number): readonly Problem[] | undefined {
+  if (!originalKinds.includes(kind.id)) return undefined;
+  const mistakes = Object.fromEntries(
+    Object.entries(kind.mistakes).map(([name, { hint, holds }]) => [name, { hint, holds }]),
+  );
+  return drawRound(
+    { ...kind, mistakes, none: undefined, generate: (random) => kind.generate(random, false, true) },
+    round,
+  );
+}

@@ -11,9 +11,9 @@ const { list } = tell;
 
 /** A client's state has none of these fields. */
 const stateOf = ({ states }: NarratedMoment, node: NodeId): ElectionState => Object(states[node]);
-const serversOf = (moment: NarratedMoment): NodeId[] =>
+export const serversOf = (moment: NarratedMoment): NodeId[] =>
   moment.nodes.filter((node) => "votedFor" in stateOf(moment, node));
-const majorityOf = (moment: NarratedMoment): number => Math.floor(serversOf(moment).length / 2) + 1;
+export const majorityOf = (moment: NarratedMoment): number => Math.floor(serversOf(moment).length / 2) + 1;
 const runningIn = (moment: NarratedMoment): NodeId[] => serversOf(moment).filter((node) => !moment.isDown(node));
 const leadersIn = (moment: NarratedMoment): NodeId[] =>
   runningIn(moment).filter((node) => stateOf(moment, node).role === "leader");

@@ -175,9 +175,34 @@ class Railway {
     this.stand(voter, who);
     if (this.leads(who)) return;
     this.say(`${voter}'s election timer is still running from before its vote. It fires, and ${who} steps down.`);
+    this.mustLead(who, "Nothing has failed");
+  }
+
+  /** The oldest request of `who` that is still on its way reaches the voter. */
+  askLate(who: string, voter: string): this {
+    const { story } = this;
+    const after = story.now;
+    const request = story.deliver({ from: who, to: voter, kind: "RequestVote" });
+    if (!request) return this;
+    const reply = story.deliver({ from: voter, to: who, after });
+    const answer = Object(reply?.message).voteGranted ? "gives" : "does not give";
+    return this.say(`Now ${who}'s request for term ${Object(request.message).term} reaches ${voter}, which ${answer} its vote.`);
+  }
+
+  /** `who` stands. The voter's reply is lost, and a copy of the request stays on its way. */
+  loseVote(who: string, voter: string): this {
+    this.story.fire(who, "election");
+    this.story.deliver({ from: who, to: voter }, { keepCopy: true });
+    this.story.lose({ from: voter });
+    return this.say(`${who} stands and asks ${voter}, but gets no reply. The network has duplicated the request.`);
+  }
+
+  /** With a right rule, `who` leads by now. */
+  mustLead(who: string, reason = `${who} has reached a majority that could elect it`): void {
+    if (this.leads(who)) return;
     this.request("Sam", who);
     this.say(`Sam asks ${who} for a seat, and is turned away.`);
-    story.unanswered("Nothing has failed, but Sam must wait for another election.");
+    this.story.unanswered(`${reason}, but Sam must wait for another election.`);
   }
 
   private stateOf(who: string): RaftState {
@@ -295,6 +320,19 @@ const plots: { readonly [Name in Rule]: readonly Plot[] } = {
     [(line) => line.elect("A", "B").elect("C", "A", 2).calm("CA")],
     [(line) => line.elect("A", "B").book("Sam", "A", "B").pester("C", "B")],
     [(line) => line.electJustInTime("A", "B")],
+    // A leader that has voted for its successor must fall silent.
+    [(line) => line.elect("A", "B").reach("A", "C").elect("C", "A", 1).beat("A", "C").mustLead("C")],
+    // A voter must keep up with the terms: when it refuses, and from term 9 to term 10.
+    [(line) => line.elect("A", "B").book("Sam", "A", "B").elect("C", "B").elect("B", "C", 1).mustLead("B")],
+    [(line) => line.elect("A", "", 8).elect("A", "BC").elect("C", "B", 1).mustLead("C")],
+    // A repeated request, a rival's request, and one of an old term must not cost an election.
+    [(line) => line.loseVote("A", "B").askLate("A", "B").mustLead("A")],
+    [(line) => line.elect("A", "", 1).elect("C", "A", 1).askLate("A", "B").mustLead("A")],
+    [
+      (line) =>
+        line.elect("A", "BC").book("Ben", "A", "BCD").elect("D", "C", 1).elect("E", "B", 3).askLate("D", "B").elect("C", "AB", 1).mustLead("C"),
+      { servers: "ABCDE" },
+    ],
   ],
   appendEntries: [
     // A late request, and a late heartbeat.

@@ -4,7 +4,7 @@ import type { BrowserContext, Locator } from "playwright-core";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { copyOfTheCourse } from "../support/course";
 import { cellOf, chooseForCell, newContext, open, poll, scrollTo } from "../support/harness";
-import { buttonOf, standingStill } from "../support/player-parts";
+import { buttonOf, standingStill, touchPlayer } from "../support/player-parts";
 import { browser, server, useCourse } from "../support/session";
 
 const chapters = ["09-sharding", "11-quorums", "15-raft-log"];
@@ -61,6 +61,7 @@ test("another crash changes chapter 15's logs, in a strip and in a player", asyn
   const cell = cellOf(strip.page(), "sam-and-ben");
   await scrollTo(cell.locator(".outputs"));
   const player = cell.getByRole("group", { name: /^Player/ });
+  await touchPlayer(cell);
   await player.press("End");
   await poll(() => wordsIn(cell)).toContain("Ben");
   await player.press("Home");

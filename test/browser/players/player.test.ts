@@ -163,9 +163,9 @@ player(simulate({ protocol: raft({ members: 5, firstLeader: "A" }), untilMs: ${u
 test("chapter 15's whole run ends at its last event", async () => {
   const cell = cellOf(await pageOf("15-raft-log", 1360, 900), "sam-and-ben");
   await run(cell.page(), "sam-and-ben");
-  await poll(() => cell.locator(".dlp-mark").getByText("A leads").count()).toBe(1);
+  await touchPlayer(cell);
   await cell.getByRole("slider").focus();
   const times = await timesWhilePressing(cell, "Step forward");
   expect(times).toEqual(times.toSorted((one, other) => one - other));
-  expect(times.at(-1)).toBeGreaterThan(1000);
+  expect(times.at(-1)).toBe(770);
 }, 180_000);

@@ -17,7 +17,7 @@ import {
   slowly,
   stageOf,
 } from "../support/two-readers";
-import { openMore } from "../support/player-parts";
+import { openMore, touchPlayer } from "../support/player-parts";
 
 test("a changed run opens at once, and can be changed and sent back", { timeout: 240_000 }, async () => {
   const { page } = await open(sender, server, "famous-failures");
@@ -57,6 +57,7 @@ test("a changed cell that the run needs travels with it, once it has run", { tim
   const { page } = await open(sender, server, "15-raft-log");
   const cell = cellOf(page, "sam-and-ben");
   await scrollTo(cell);
+  await touchPlayer(cell);
   await change(cell, "D crashes");
   const withThree = await seen(cell);
   await scrollTo(cellOf(page, "cut"));
@@ -66,6 +67,7 @@ test("a changed cell that the run needs travels with it, once it has run", { tim
   await button(await openMore(cell), "Copy link").click();
   await page.locator(".banner", { hasText: "a link would show another one" }).getByText("Run the cell").click();
   await cell.locator(".future-head").waitFor({ state: "detached", ...slowly });
+  await touchPlayer(cell);
   await change(cell, "D crashes");
   const link = await copied(page, button(await openMore(cell), "Copy link"));
 
@@ -74,6 +76,7 @@ test("a changed cell that the run needs travels with it, once it has run", { tim
   await other.getByText("seed: 11").waitFor();
   expect(await playerIn(stageOf(other)).count()).toBe(0);
   await button(other, "Run").click();
+  await touchPlayer(stageOf(other));
   const there = await seen(stageOf(other));
   expect(there).toEqual(await seen(cell));
   expect(there).not.toEqual(withThree);

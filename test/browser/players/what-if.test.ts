@@ -14,7 +14,7 @@ import figureEight from "../../exercises/15-raft-log/figure-eight.checks";
 import { copyOfTheCourse } from "../support/course";
 import { withPlainElection } from "../support/plain-election";
 import { cellOf, open, run, scrollTo, type } from "../support/harness";
-import { chooseFromMenu, clickBeside, standingStill, openMore } from "../support/player-parts";
+import { chooseFromMenu, clickBeside, standingStill, openMore, touchPlayer } from "../support/player-parts";
 import { context, server, useCourse, useNewReader } from "../support/session";
 
 useCourse(() => withPlainElection(copyOfTheCourse("committed")), { graded: true });
@@ -35,7 +35,7 @@ async function takeHold(page: Page, cell: string, ms: number): Promise<Locator> 
   const outputs = cellOf(page, cell);
   const player = outputs.getByRole("group", { name: /^Player/ }).first();
   await scrollTo(outputs);
-  await player.waitFor();
+  await touchPlayer(outputs);
   await goToTime(player, ms);
   await player.getByRole("button", { name: /^What (?:if|next) …$/ }).click();
   const offer = outputs.getByRole("region", { name: "What if" });

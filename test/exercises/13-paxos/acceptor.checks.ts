@@ -177,7 +177,7 @@ export default grading.exercise({
     grading.example({
       name: "it promises no ballot lower than the promised one",
       points: 1,
-      hint: "Is this ballot lower than the promised one, by the rule in the task?",
+      hint: "Is this ballot lower than the promised one, by the order in the summary?",
       run(answer) {
         const promised = ballot(10, "B");
         for (const lower of [ballot(9, "C"), ballot(10, "A")]) {

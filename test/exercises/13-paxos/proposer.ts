@@ -3,11 +3,11 @@
  *
  * The `proposer` has asked all its `acceptors` to promise its `ballot`, and would like to propose its `own` value. Its
  * `promises` are all those that it has heard so far, in any order. Return the value that Paxos allows it to propose
- * now, as `{ value }`, or `null` if it must wait for more promises. The rule is in the chapter, under "Two phases".
+ * now, as `{ value }`, or `null` if it must wait for more promises. See lines 2 and 3 of the chapter's summary.
  *
  * A promise is `{ from, ballot, accepted }`. It says which acceptor has promised which ballot, and what this acceptor
- * had accepted before: `{ ballot, value }`, or `null`. A ballot is `{ round, proposer }`. Ballots are ordered by round,
- * and then by the proposer's name. You may import `compareBallots` from "distlab", as the chapter does.
+ * had accepted before (the summary's vote): `{ ballot, value }`, or `null`. A ballot is `{ round, proposer }`.
+ * You may import `compareBallots` from "distlab", as the chapter does.
  *
  * The same promise may come twice. A late promise may be for an earlier ballot of this proposer, and does not count.
  * All other promises count, even if there are more than necessary. A value may be any plain data except `null`. It may
@@ -18,6 +18,6 @@
 import type { Data, WaitingProposer } from "distlab";
 
 export function proposal(proposer: WaitingProposer): { value: Data } | null {
-  void proposer;
+  void proposer; // ballot, own, acceptors (their names), promises
   throw new Error("not written yet"); // Your answer goes here, instead of these lines.
 }

@@ -117,7 +117,7 @@ export default grading.exercise({
     grading.example({
       name: "the first candidate of a term gets the vote",
       points: 1,
-      hint: "What does the task ask a server to do when it gives its vote?",
+      hint: "What does the summary ask a server to do when it gives its vote?",
       run(answer) {
         const tried = ask(answer, {}, {});
         expectVote(tried, true, "a server that has not voted in this term, and equal logs");
@@ -131,7 +131,7 @@ export default grading.exercise({
     grading.example({
       name: "the log with the later last term is more up to date, even if it is shorter",
       points: 2,
-      hint: "Which of these two logs is more up to date, by the rule in the task?",
+      hint: "Which of these two logs is more up to date, by the rule in the summary?",
       run(answer) {
         expectVote(ask(answer, {}, {}), true, "equal logs");
         const longer = { lastLogTerm: 1, lastLogIndex: 9 };
@@ -152,11 +152,8 @@ export default grading.exercise({
         expectVote(voted, true, "the server voted for n3 in term 2, and n1 asks in term 3");
         grading.expectEqual(voted.state.currentTerm, 3, "currentTerm after a request for term 3");
         const behind = ask(answer, { votedFor: "n3" }, { term: 3, lastLogTerm: 1 });
-        grading.expectEqual(
-          [behind.state.currentTerm, behind.state.votedFor],
-          [3, null],
-          "currentTerm and votedFor after the server refused its vote in a higher term",
-        );
+        grading.expectEqual(behind.state.currentTerm, 3, "currentTerm after the server refused its vote in term 3");
+        grading.expectEqual(behind.state.votedFor, null, "votedFor after the server refused its vote in a higher term");
         const leading = { role: "leader", votedFor: "n2", votesGranted: ["n1", "n2", "n3"] } as const;
         const leader = ask(
           answer,
@@ -195,7 +192,7 @@ export default grading.exercise({
       {
         name: "any candidate gets the vote if figure 2 says so, and only then",
         points: 1,
-        hint: "Which of the task's conditions hold for this server and this candidate?",
+        hint: "Which of the summary's conditions hold for this server and this candidate?",
       },
       // A refusal may also be silence.
       ([, , candidate], { state, sent }) => {

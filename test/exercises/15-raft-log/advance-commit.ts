@@ -1,14 +1,13 @@
 /**
  * Which entries are committed?
  *
- * `advanceCommit` takes the state of a Raft leader and returns its new commit index: the highest index that is safe
- * now, and never less than `commitIndex`. An entry is safe if every later leader is certain to have it. Section 5.4.2
- * of the Raft paper and figure 8 in the chapter explain when that is so. If *every* member has an entry from an older
- * term, you may commit it, or wait as Raft does.
+ * Return a Raft leader's new commit index: as high as possible, but only so high that every later leader is certain to
+ * have the entry. Follow line 9 of the chapter's summary. (If *every* member has an entry, you may also commit it
+ * whatever its term.)
  *
- * For each member, `matchIndex` has the highest index up to which its log is known to agree with the leader's (0 if
- * none). The leader is one of the members. It has every entry of its log, even if its own number in `matchIndex` is
- * lower. Entry 1 is `log[0]`.
+ * `members` lists all names, including the leader's own, `self`. `matchIndex[name]` is the summary's `match`, and
+ * `commitIndex` its `commit`. The leader has every entry of its log, even if its own number in `matchIndex` is lower.
+ * An entry is `{ term, command }`, and entry 1 is `log[0]`.
  *
  * Try it: `npx distlab check 15-raft-log/advance-commit`, or the Check button on the page.
  */

@@ -25,7 +25,7 @@ export function withRandomFaults({ options, nodes, trace, endedAtMs }: Run, seed
   ]);
   const walls = (options.faults ?? []).filter(({ kind }) => kind === "partition" && fault.kind !== kind);
   const loss =
-    seed % 4 === 0 && own.every(({ kind }) => kind !== "drop") ? [drop({ from: send.node, to: send.to, nth })] : [];
+    seed % 4 === 0 && own.every((other) => !("nth" in other)) ? [drop({ from: send.node, to: send.to, nth })] : [];
   const rough = { latencyMs: [1, 2 + endedAtMs / 10] as const, loss: 0.1, duplication: 0.2 };
   return {
     ...options,

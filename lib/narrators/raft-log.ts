@@ -81,7 +81,9 @@ function progressOf({ node, before, after }: NarratedStep, write: Write): string
   const { commitIndex, currentTerm } = stateOf(after, node);
   const isCommitted = commitIndex >= write.index;
   if (write.term !== currentTerm)
-    return isCommitted ? `The leader ${node} commits ${writeText(write)}, which is from term ${write.term}.` : undefined;
+    return isCommitted
+      ? `The leader ${node} commits ${writeText(write)}, which is from term ${write.term}.`
+      : undefined;
   const followers = acknowledgementsOf(after, node, write).map(({ from }) => from);
   const isNew = write.index > lastIndex(stateOf(before, node).log);
   if (!isNew && !isCommitted && followers.length === acknowledgementsOf(before, node, write).length) return undefined;
@@ -114,7 +116,9 @@ function drops({ node, before, after }: NarratedStep, leader: NodeId): Sentence 
     !holds({ log }, write) && (write.index > lastIndex(log) || entryAt(log, write.index) !== undefined);
   const write = writesIn(stateOf(before, node)).find(isGone);
   if (!write) return undefined;
-  const savers = after.events.flatMap((one) => (one.kind === "save" && holds(Object(one.saved), write) ? one.node : []));
+  const savers = after.events.flatMap((one) =>
+    one.kind === "save" && holds(Object(one.saved), write) ? one.node : [],
+  );
   const servers = [node, ...savers].filter((server) => !after.isDown(server) && !holds(stateOf(after, server), write));
   const promise = confirmationsOf(after, write).length > 0 ? "although it was confirmed" : "which was never confirmed";
   const requests = after.delivered("AppendEntries").filter(({ from, to }) => from === leader && servers.includes(to));
@@ -125,7 +129,10 @@ function drops({ node, before, after }: NarratedStep, leader: NodeId): Sentence 
   };
 }
 
-function refuses({ node, after, sent: [reply] }: NarratedStep, { from, message }: NarratedMessage): Sentence | undefined {
+function refuses(
+  { node, after, sent: [reply] }: NarratedStep,
+  { from, message }: NarratedMessage,
+): Sentence | undefined {
   const { log } = stateOf(after, node);
   const lead = (entryAt(log, lastIndex(log))?.term ?? 0) - message.lastLogTerm || lastIndex(log) - message.lastLogIndex;
   if (reply?.message.voteGranted !== false || lead <= 0) return undefined;

@@ -186,7 +186,9 @@ class Railway {
     if (!request) return this;
     const reply = story.deliver({ from: voter, to: who, after });
     const answer = Object(reply?.message).voteGranted ? "gives" : "does not give";
-    return this.say(`Now ${who}'s request for term ${Object(request.message).term} reaches ${voter}, which ${answer} its vote.`);
+    return this.say(
+      `Now ${who}'s request for term ${Object(request.message).term} reaches ${voter}, which ${answer} its vote.`,
+    );
   }
 
   /** `who` stands. The voter's reply is lost, and a copy of the request stays on its way. */
@@ -330,7 +332,14 @@ const plots: { readonly [Name in Rule]: readonly Plot[] } = {
     [(line) => line.elect("A", "", 1).elect("C", "A", 1).askLate("A", "B").mustLead("A")],
     [
       (line) =>
-        line.elect("A", "BC").book("Ben", "A", "BCD").elect("D", "C", 1).elect("E", "B", 3).askLate("D", "B").elect("C", "AB", 1).mustLead("C"),
+        line
+          .elect("A", "BC")
+          .book("Ben", "A", "BCD")
+          .elect("D", "C", 1)
+          .elect("E", "B", 3)
+          .askLate("D", "B")
+          .elect("C", "AB", 1)
+          .mustLead("C"),
       { servers: "ABCDE" },
     ],
   ],

@@ -60,7 +60,7 @@ export const lesson: readonly LessonPart[] = [
     startMinute: 68,
     title: "Two leaders",
     instructions: "The room chooses each step. Can there be two leaders at once? Of the same term?",
-    target: { chapter: election, place: { cell: "by-hand" } },
+    target: { chapter: election, place: { cell: "your-turn" } },
   },
   {
     startMinute: 73,

@@ -97,7 +97,7 @@ if (keepsWork) {
     await older.getByText("What does each server know?").waitFor();
     await older.getByRole("button", { name: "Next, at minute 68: Two leaders" }).click();
     await older.getByText("On time").waitFor();
-    expect(first.url()).toMatch(/\?present#cell-by-hand$/);
+    expect(first.url()).toMatch(/\?present#cell-your-turn$/);
 
     const second = await context.newPage();
     await second.goto(`${server.origin}/05-two-generals.html?present#section-one-row`);

@@ -43,9 +43,15 @@ export default grading.exercise({
   imports: ["compareBallots"],
   notation: ballotNotation,
   hints: [
-{ text: "Group the messages by ballot: both the round and the proposer must be equal.", checks: ["each ballot is", "up to five"] },
-{ text: "For each ballot, count the different acceptors, and compare with the number of all acceptors.", checks: ["a majority under", "heard twice", "up to five"] },
-"For each message, collect in a `Set` the senders of all messages with the same round and proposer. If the set contains more than half of `acceptors`, return `{ value }`, whatever the value is.",
+    {
+      text: "Group the messages by ballot: both the round and the proposer must be equal.",
+      checks: ["each ballot is", "up to five"],
+    },
+    {
+      text: "For each ballot, count the different acceptors, and compare with the number of all acceptors.",
+      checks: ["a majority under", "heard twice", "up to five"],
+    },
+    "For each message, collect in a `Set` the senders of all messages with the same round and proposer. If the set contains more than half of `acceptors`, return `{ value }`, whatever the value is.",
   ],
   difference:
     "The reference solution stops at the first majority that it finds: Paxos makes sure that no other value is chosen.",

@@ -19,10 +19,19 @@ export default grading.exercise({
   imports: ["compareBallots"],
   notation: ballotNotation,
   hints: [
-{ text: "Keep each command under the number of its slot, and remember which slot comes next.", checks: ["come in order", "learned again", "up to 120"] },
-{ text: "When the next slot becomes known, the slots after it may already be known. Apply all of them, up to the first one that is missing.", checks: ["missing slot", "up to 120"] },
-"Keep a `Map` and `next = 1` inside `createLog`. After storing the command, go on while the map `has(next)`: add the command to the result unless it is `null`, and add 1 to `next`.",
-{ text: "A slot that holds `null` is known: move past it, but leave it out of the result. An empty text is a command like any other.", checks: ["null fills"] },
+    {
+      text: "Keep each command under the number of its slot, and remember which slot comes next.",
+      checks: ["come in order", "learned again", "up to 120"],
+    },
+    {
+      text: "When the next slot becomes known, the slots after it may already be known. Apply all of them, up to the first one that is missing.",
+      checks: ["missing slot", "up to 120"],
+    },
+    "Keep a `Map` and `next = 1` inside `createLog`. After storing the command, go on while the map `has(next)`: add the command to the result unless it is `null`, and add 1 to `next`.",
+    {
+      text: "A slot that holds `null` is known: move past it, but leave it out of the result. An empty text is a command like any other.",
+      checks: ["null fills"],
+    },
   ],
   difference:
     "The reference solution keeps all commands, so the replica could show its whole log. A real replica removes those that are part of a snapshot.",

@@ -72,10 +72,19 @@ export default grading.exercise({
   stateless: true,
   exports: ["appendEntries", "appendEntriesReply"],
   hints: [
-{ text: "Both functions begin with the same question: is the term in the message higher than mine? Write that part once.", checks: ["higher term in a heartbeat", "a leader steps down", "any server adopts"] },
-{ text: "After that, only `heartbeat.term === state.currentTerm` matters: then the sender is the leader of this term.", checks: ["a candidate that hears", "an old leader's", "only a heartbeat"] },
-{ text: "A leader that steps down cancels its heartbeats and sets an election timer. A follower that hears from its leader restarts its election timer.", checks: ["restarts a follower's", "a leader steps down", "only a heartbeat", "after a partition"] },
-"If the term is higher, adopt it, become a follower, clear the vote and save. Reply to every heartbeat with the server's own term, and restart the election timer only if the heartbeat's term is now the current one.",
+    {
+      text: "Both functions begin with the same question: is the term in the message higher than mine? Write that part once.",
+      checks: ["higher term in a heartbeat", "a leader steps down", "any server adopts"],
+    },
+    {
+      text: "After that, only `heartbeat.term === state.currentTerm` matters: then the sender is the leader of this term.",
+      checks: ["a candidate that hears", "an old leader's", "only a heartbeat"],
+    },
+    {
+      text: "A leader that steps down cancels its heartbeats and sets an election timer. A follower that hears from its leader restarts its election timer.",
+      checks: ["restarts a follower's", "a leader steps down", "only a heartbeat", "after a partition"],
+    },
+    "If the term is higher, adopt it, become a follower, clear the vote and save. Reply to every heartbeat with the server's own term, and restart the election timer only if the heartbeat's term is now the current one.",
   ],
   difference: "In the reference solution, one function adopts a higher term, and both rules call it.",
   checks: [

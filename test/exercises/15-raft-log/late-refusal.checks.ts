@@ -42,10 +42,22 @@ export default grading.exercise({
   kind: "break",
   exports: ["schedule"],
   hints: [
-{ text: "Sam's read must be answered without any new reply. So A needs a reply that names Sam's round *before* Sam asks. Which other read can have the same round?", checks: ["stale value"] },
-{ text: "Ann's read is round 1 of term 1. Hold back its AppendEntries to B, and let A lose its role and be elected again. Only then deliver the old request, and B's refusal.", checks: ["stale value"] },
-{ text: "The refusal also makes A send its entries again, which lets A commit one of its own term. Then elect B with C's vote, and commit Ben's booking on B and C. Let nothing of this reach A.", checks: ["stale value", "at most"] },
-{ text: "Look at the first move that is not possible. A message can arrive only after it was sent, and `nth` counts each pair of sender and receiver separately, from 1.", checks: ["every move"] },
+    {
+      text: "Sam's read must be answered without any new reply. So A needs a reply that names Sam's round *before* Sam asks. Which other read can have the same round?",
+      checks: ["stale value"],
+    },
+    {
+      text: "Ann's read is round 1 of term 1. Hold back its AppendEntries to B, and let A lose its role and be elected again. Only then deliver the old request, and B's refusal.",
+      checks: ["stale value"],
+    },
+    {
+      text: "The refusal also makes A send its entries again, which lets A commit one of its own term. Then elect B with C's vote, and commit Ben's booking on B and C. Let nothing of this reach A.",
+      checks: ["stale value", "at most"],
+    },
+    {
+      text: "Look at the first move that is not possible. A message can arrive only after it was sent, and `nth` counts each pair of sender and receiver separately, from 1.",
+      checks: ["every move"],
+    },
   ],
   difference:
     "The reference solution has 22 moves. It uses B's refusal twice: to confirm the round, and to make A send the entries that B lacks.",

@@ -232,9 +232,18 @@ export default grading.exercise({
   exports: ["apply", "reads"],
   imports: ["readValue"],
   hints: [
-{ text: "Begin with the four kinds of operation, without sessions: the first check asks for no more.", checks: ["each operation does"] },
-{ text: "Before you apply a command, look at `machine.sessions[client]`. If it has this serial number, it has the result too. If it has a higher one, the command is a late copy.", checks: ["a repeated command is", "its own session", "any log,", "histories are"] },
-{ text: "A leader that is cut off from the others still believes that it leads. How could it find out, before it answers a read, that it no longer does?", checks: ["was replaced", "histories are"] },
+    {
+      text: "Begin with the four kinds of operation, without sessions: the first check asks for no more.",
+      checks: ["each operation does"],
+    },
+    {
+      text: "Before you apply a command, look at `machine.sessions[client]`. If it has this serial number, it has the result too. If it has a higher one, the command is a late copy.",
+      checks: ["a repeated command is", "its own session", "any log,", "histories are"],
+    },
+    {
+      text: "A leader that is cut off from the others still believes that it leads. How could it find out, before it answers a read, that it no longer does?",
+      checks: ["was replaced", "histories are"],
+    },
   ],
   difference: "The reference solution answers a read after one round of heartbeats, without an entry in the log.",
   checks: [

@@ -60,7 +60,7 @@ test("the plans' times follow from the chapters' minutes (-u writes them)", asyn
 test("the notes follow a plan that goes back in a chapter", () => {
   const reached = ["section-the-leader-crashes", "section-one-vote-per-term"];
   expect(partAt("14-raft-election", reached)?.title).toBe("One vote per term");
-  expect(partAt("14-raft-election", [...reached, "cell-by-hand"])?.title).toBe("Two leaders");
+  expect(partAt("14-raft-election", [...reached, "cell-your-turn"])?.title).toBe("Two leaders");
 });
 
 test.each(["Ninety minutes", "Half a day", "Two days", "Twelve weeks"])("%s: each link opens a step", (title) => {

@@ -32,18 +32,31 @@ export const story: Story = {
       /(\w) knows of no chosen value, so it starts ballot (\w+): it asks (.+) for a promise\./,
       (seen, node, ballot, names) =>
         seen.state(node).learner.chosen === null &&
-        sameSet(seen.nodes(names.replace("itself", node)), within(sends(seen, node, "Prepare"), ballot).map(({ to }) => to)),
+        sameSet(
+          seen.nodes(names.replace("itself", node)),
+          within(sends(seen, node, "Prepare"), ballot).map(({ to }) => to),
+        ),
     ],
     [
       /(\w) has promises from (.+): (\d) of 3 is (a|no) majority\./,
       (seen, node, names, count, article) =>
-        seen.event.node === node && isCount(seen.nodes(names), promises(seen).map(({ from }) => from), count, article),
+        seen.event.node === node &&
+        isCount(
+          seen.nodes(names),
+          promises(seen).map(({ from }) => from),
+          count,
+          article,
+        ),
     ],
     [
       /(?:None reports a value|(\w) reports (\w+) in ballot (\w+)(?:, the highest)?), (so|yet) (\w) proposes (\w+), (?:as it wanted|instead of (\w+))\./,
       (seen, reporter, reported, ballot, link, node, value, own = value) => {
-        const votes = promises(seen).flatMap(({ from, message }) => (message.accepted ? { from, ...message.accepted } : []));
-        const named = votes.find((vote) => vote.from === reporter && vote.value === reported && written(vote.ballot) === ballot);
+        const votes = promises(seen).flatMap(({ from, message }) =>
+          message.accepted ? { from, ...message.accepted } : [],
+        );
+        const named = votes.find(
+          (vote) => vote.from === reporter && vote.value === reported && written(vote.ballot) === ballot,
+        );
         return (
           (reporter ? named && votes.every((vote) => rank(vote.ballot) <= rank(named.ballot)) : votes.length === 0) &&
           sends(seen, node, "Accept")[0].message.value === value &&
@@ -60,22 +73,36 @@ export const story: Story = {
     [
       /The request has not reached (.+)\./,
       ({ all, event, nodes }, names) =>
-        within(all("deliver", "Accept"), written(event.message.ballot)).every(({ node }) => !nodes(names).includes(node)),
+        within(all("deliver", "Accept"), written(event.message.ballot)).every(
+          ({ node }) => !nodes(names).includes(node),
+        ),
     ],
     [
       /(\w) refuses ballot (\w+): it has promised ballot (\w+)\./,
       (seen, node, ballot, promised) =>
-        within(sends(seen, node, "Refused"), ballot).length > 0 && written(seen.state(node).acceptor.promised) === promised,
+        within(sends(seen, node, "Refused"), ballot).length > 0 &&
+        written(seen.state(node).acceptor.promised) === promised,
     ],
-    [/In the end, no value is chosen: no majority has accepted one in the same ballot\./, (seen) => chosen(seen).length === 0],
+    [
+      /In the end, no value is chosen: no majority has accepted one in the same ballot\./,
+      (seen) => chosen(seen).length === 0,
+    ],
     [
       /(?:In the end, )?(\w+) is chosen, and (?:no running server|([^.]+)) ha(?:s|ve) learnt it from the replies\./,
       (seen, value, names) =>
         chosen(seen).includes(value) &&
-        sameSet(names ? seen.nodes(names) : [], seen.run.nodes.filter((node) => seen.state(node)?.learner.chosen?.value === value)),
+        sameSet(
+          names ? seen.nodes(names) : [],
+          seen.run.nodes.filter((node) => seen.state(node)?.learner.chosen?.value === value),
+        ),
     ],
   ],
-  opposites: [["Ann", "Bob"], ["1A", "1C"], ["a majority", "no majority"], ["so", "yet"]],
+  opposites: [
+    ["Ann", "Bob"],
+    ["1A", "1C"],
+    ["a majority", "no majority"],
+    ["so", "yet"],
+  ],
   guards: [
     "never promises a lower ballot",
     "never accepts a lower ballot than promised",

@@ -40,7 +40,10 @@ export const story: Story = {
           bookings(seen.state(node), client).some(
             ({ index }) =>
               commitIndex >= index === (verb === "commits") &&
-              sameSet(followers, replies.flatMap(({ from, message }) => (message.matchIndex >= index ? from : []))),
+              sameSet(
+                followers,
+                replies.flatMap(({ from, message }) => (message.matchIndex >= index ? from : [])),
+              ),
           )
         );
       },
@@ -50,14 +53,16 @@ export const story: Story = {
       ({ state, stateBefore }, node, client, said) =>
         state(node).role === "leader" &&
         bookings(state(node), client).some(
-          ({ term, index }) => term === +said && stateBefore(node).commitIndex < index && index <= state(node).commitIndex,
+          ({ term, index }) =>
+            term === +said && stateBefore(node).commitIndex < index && index <= state(node).commitIndex,
         ),
     ],
     [
       /Entries from (\w) replace older ones: (.+) ha(?:s|ve) dropped (\w+)'s write “seat = \3”, (although it was|which was never) confirmed\./,
       (seen, leader, names, client, promise) => {
         const had = (node: string) =>
-          has(seen.stateBefore(node), client) || seen.all("save").some((one) => one.node === node && has(one.saved, client));
+          has(seen.stateBefore(node), client) ||
+          seen.all("save").some((one) => one.node === node && has(one.saved, client));
         return (
           seen.event.from === leader &&
           seen.nodes(names).includes(seen.event.node) &&
@@ -104,7 +109,9 @@ export const story: Story = {
   ],
   edits: [
     edited("isCommitted: (entry, replicas) => replicas >= 2"),
-    edited("storeEntries(log, { prevLogIndex, entries }) { log.splice(prevLogIndex, Infinity, ...entries); return true; }"),
+    edited(
+      "storeEntries(log, { prevLogIndex, entries }) { log.splice(prevLogIndex, Infinity, ...entries); return true; }",
+    ),
   ],
   vary(seed) {
     if (seed % 3 !== 1) return {};

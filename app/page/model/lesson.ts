@@ -11,8 +11,6 @@ export interface LessonPart {
   readonly instructions: string;
   /** A task for students who finish early, shown with the countdown. */
   readonly extraTask?: string;
-  /** How many sections the part goes through. Default 1. */
-  readonly sectionCount?: number;
   /** The chapter and anchor to show. A break has none. */
   readonly target?: { readonly chapter: string; readonly place: ChapterAnchor };
 }
@@ -25,28 +23,27 @@ export const lesson: readonly LessonPart[] = [
   {
     startMinute: 0,
     title: "Two Bobs",
-    instructions: "What has the replica stored? Which machine made a mistake?",
+    instructions: "Let the room answer each question before you press →. Count the hands for the 1,000 runs.",
     target: { chapter: generals, place: { section: "one-row" } },
   },
   {
-    startMinute: 5,
+    startMinute: 8,
     title: "An id for each request",
-    instructions: "Count the hands twice: for the 1,000 runs, and in the next section for the crash.",
-    sectionCount: 2,
-    target: { chapter: generals, place: { cell: "predict-once" } },
+    instructions: "Count the hands for the crash. During the run: what is in memory, and what is on disk?",
+    target: { chapter: generals, place: { section: "a-number-for-every-request" } },
   },
   {
     startMinute: 15,
-    title: "More acknowledgements",
-    instructions: "Tell the story of the two generals. Can they ever be sure? Count the hands.",
-    target: { chapter: generals, place: { section: "can-both-sides-be-sure" } },
+    title: "You are the client",
+    instructions: "Take the first problem only. Count the hands, let neighbours discuss, and count again.",
+    target: { chapter: generals, place: { cell: "practise-you-are-the-client" } },
   },
   {
     startMinute: 20,
     title: "Exercise idempotent-receiver",
     instructions:
       "Pairs have five minutes to open the page and thirty to solve the exercise. Read one failing run aloud.",
-    extraTask: "Try “Pay exactly once, despite crashes”.",
+    extraTask: "Try “Repair: the double top-up”.",
     target: { chapter: generals, place: { cell: "task-idempotent-receiver" } },
   },
   { startMinute: 55, title: "Break", instructions: "" },
@@ -57,23 +54,23 @@ export const lesson: readonly LessonPart[] = [
     target: { chapter: election, place: { section: "the-leader-crashes" } },
   },
   {
-    startMinute: 68,
-    title: "Two leaders",
-    instructions: "The room chooses each step. Can there be two leaders at once? Of the same term?",
-    target: { chapter: election, place: { cell: "your-turn" } },
-  },
-  {
-    startMinute: 73,
+    startMinute: 67,
     title: "Exercise two-leaders",
-    instructions: "These servers forget their votes, and the room may crash one. What must a server save, and when?",
+    instructions: "Type the number of each move that the room calls out. One must be a crash. What must a server save, and when?",
     target: { chapter: election, place: { cell: "task-two-leaders" } },
   },
   {
-    startMinute: 80,
+    startMinute: 75,
     title: "One vote per term",
     instructions:
       "Why can two candidates not both have a majority? Go on to the forgotten vote: the room has just found it.",
     target: { chapter: election, place: { section: "one-vote-per-term" } },
+  },
+  {
+    startMinute: 79,
+    title: "You are a server",
+    instructions: "Take the first problem, and count twice. Who changed their mind, and why?",
+    target: { chapter: election, place: { cell: "practise-you-are-a-server" } },
   },
   {
     startMinute: 84,
@@ -86,16 +83,11 @@ export const lesson: readonly LessonPart[] = [
 export const formatLessonAnchor = (anchor: ChapterAnchor): string =>
   "section" in anchor ? `section-${anchor.section}` : `cell-${anchor.cell}`;
 
-/** The part being presented: the one at the last anchor reached, unless its sections are over. */
+/** The part being presented: the one at the last anchor reached, unless its section is over. */
 export const partAt = (chapter: string, reachedAnchors: readonly string[]): LessonPart | undefined =>
   reachedAnchors
-    .flatMap((anchor, index) => {
-      const sectionsSince = reachedAnchors.slice(index + 1).filter((later) => later.startsWith("section-")).length;
-      return lesson.filter(
-        ({ target, sectionCount = 1 }) =>
-          target?.chapter === chapter && formatLessonAnchor(target.place) === anchor && sectionsSince < sectionCount,
-      );
-    })
+    .slice(Math.max(0, reachedAnchors.findLastIndex((anchor) => anchor.startsWith("section-"))))
+    .flatMap((anchor) => lesson.filter(({ target }) => target?.chapter === chapter && formatLessonAnchor(target.place) === anchor))
     .at(-1);
 
 export const isLessonStart = (chapter: string, section: string): boolean =>

@@ -1,21 +1,22 @@
-/** The ninety-minute lesson of docs/instructor.md, step by step on the wall. */
+/** The ninety-minute lesson of docs/instructor.md, with a clicker at 1280 × 720. DISTLAB_STOPS names a folder for screenshots. */
 // @module-tag release
-import type { Browser, BrowserContext, Locator } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
-import { linksIn, planOf } from "../../programs/page/plans";
+import { join } from "node:path";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { linksIn, planOf, rowsOf } from "../../programs/page/plans";
+import { sampledIf } from "../../support/sample";
+import { clickThrough } from "../support/clicker";
 import { copyOfTheCourse, type CourseFolder } from "../support/course";
-import { cellOf, launch, newContext, poll, scrollTo, TestServer } from "../support/harness";
+import { cellOf, launch, newContext, poll, TestServer } from "../support/harness";
 
 let course: CourseFolder;
 let server: TestServer;
 let browser: Browser;
-let context: BrowserContext;
 
 beforeAll(async () => {
   course = copyOfTheCourse("committed");
   server = new TestServer(course, true);
   [browser] = await Promise.all([launch(), server.start()]);
-  context = await newContext(browser, server, { viewport: { width: 1280, height: 720 } });
 });
 afterAll(async () => {
   await browser?.close();
@@ -23,110 +24,115 @@ afterAll(async () => {
   course?.remove();
 });
 
-/** What a room must not see yet, and what it cannot read. */
-const faultsOnTheWall = `(() => {
-  const cells = [...document.querySelectorAll(".cells [data-cell]")].filter((cell) => cell.offsetHeight > 0);
-  const within = (root) => [...root.querySelectorAll("*")].flatMap((one) => (one.shadowRoot ? within(one.shadowRoot) : [one]));
-  const letters = cells
-    .flatMap(within)
-    .filter((one) => [...one.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.data.trim() !== ""))
-    .filter((one) => one.checkVisibility({ visibilityProperty: true }) && one.getBoundingClientRect().height > 2)
-    .map((one) => Math.round(parseFloat(getComputedStyle(one).fontSize) * (one.getScreenCTM?.().a ?? one.currentCSSZoom)));
-  const answers = [...document.querySelectorAll(".predict .is-right, .predict-answered")];
-  return {
-    answers: answers.filter((answer) => answer.getBoundingClientRect().bottom > 0).length,
-    smallest: Math.min(...letters),
-    tooWide: cells.filter((cell) => cell.getBoundingClientRect().right > innerWidth).length,
-  };
-})()`;
+const parts = rowsOf(planOf("Ninety minutes")).flatMap(([, what = ""]) => linksIn(what));
+const folderFor = (part: string): string | undefined =>
+  process.env["DISTLAB_STOPS"] && join(process.env["DISTLAB_STOPS"], part.replaceAll(/\W/g, ""));
 
-test("the ninety minutes: each link opens its step, in large letters, without answers", async () => {
+async function open(part: string): Promise<Page> {
+  const context = await newContext(browser, server, { viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" });
   const page = await context.newPage();
+  const errors: string[] = [];
+  page.on("pageerror", (error) => errors.push(error.message));
+  onTestFinished(async () => {
+    await context.close();
+    expect(errors).toEqual([]);
+  });
   // A room reaches the course over plain HTTP, where a page lacks this function.
   await page.addInitScript("delete Crypto.prototype.randomUUID");
-  const faults: string[] = [];
-  page.on("pageerror", (error) => faults.push(error.message));
-  const links = linksIn(planOf("Ninety minutes"));
-  const linkTo = (words: string): string => links.find((link) => link.words === words)!.address;
-  const follow = async (address: string): Promise<void> => {
-    // Two places of one chapter are one page: each link is followed as from a plan.
-    await page.goto("about:blank");
-    await page.goto(`${server.origin}/${address}`);
-    await page.locator("html[data-live]").waitFor({ state: "attached" });
-    await page.getByRole("toolbar", { name: "Presentation" }).waitFor();
-  };
-  for (const { words, address } of links) {
-    await follow(address);
-    const place = address.split("#cell-")[1];
-    if (place !== undefined)
-      await poll(async () => [words, await isInView(cellOf(page, place))]).toEqual([words, true]);
-    // Until a player is made, a small picture stands in for it.
-    await poll(() => page.locator(".player-room:visible").count()).toBe(0);
-    const { answers, smallest, tooWide } = (await page.evaluate(faultsOnTheWall)) as Record<string, number>;
-    expect([words, answers, Math.min(smallest!, 18), tooWide]).toEqual([words, 0, 18, 0]);
-  }
-
-  // The room chooses the steps: first with servers that save their votes, then with some that forget them.
-  await follow(linkTo("Two leaders"));
-  const cell = cellOf(page, "by-hand");
-  await scrollTo(cell);
-  await cell.getByRole("button", { name: "What next …" }).click();
-  await cell.getByText("What happens after step 0?").waitFor({ timeout: 60_000 });
-  await follow(linkTo("`two-leaders`"));
-  const exercise = page.locator('[data-exercise="14-raft-election/two-leaders"]');
-  await exercise.getByRole("button", { name: "Play it step by step" }).click();
-  await exercise.getByText("What happens after step 0?").waitFor({ timeout: 60_000 });
-
-  // With a clicker alone: the question, its result, and on.
-  await follow(linkTo("Sam's booking"));
-  const question = page.locator(".cells .predict:visible");
-  const result = cellOf(page, "sam-and-ben");
-  const reveal = question.getByRole("button", { name: "Show the result" });
-  for (let press = 0; press < 10 && !(await isInView(reveal)); press++) await page.keyboard.press("PageDown");
-  expect(await result.count()).toBe(0);
-  await page.keyboard.press("PageDown");
-  await result.waitFor();
-  expect(faults).toEqual([]);
-}, 300_000);
-
-async function isInView(place: Locator): Promise<boolean> {
-  const box = await place.boundingBox();
-  return box !== null && box.y + box.height > 0 && box.y < 600;
+  await page.goto(`${server.origin}/${parts.find(({ words }) => words === part)!.address}`);
+  await page.locator("html[data-live] .presenter").waitFor();
+  return page;
 }
 
-test("the room gets the address, the opening run, a question with its picture, numbered choices and a countdown", async () => {
-  const page = await context.newPage();
-  await page.goto(`${server.origin}/05-two-generals.html?present#section-one-row`);
+interface Expected {
+  /** Cells whose picture or code the plan relies on. */
+  readonly cells: readonly string[];
+  readonly questions: readonly (readonly [question: string, answer: RegExp])[];
+  /** The text before which the plan leaves the section. */
+  readonly endText?: string;
+}
+
+const oneProblem = (cell: string): Expected => ({
+  cells: [cell],
+  questions: [["Problem 1 of", /Next problem/]],
+  endText: "Problem 2 of",
+});
+
+const expected: Readonly<Record<string, Expected>> = {
+  "Two Bobs": {
+    cells: ["quiet-day", "bad-day", "same-figure", "thousand-afternoons"],
+    questions: [
+      ["What has the replica stored?", /Bob is stored twice/],
+      ["Which machine made a mistake?", /Neither did/],
+      ["What does the primary know", /indistinguishable/],
+      ["In how many of 1,000 runs", /About 700\.|706/],
+    ],
+  },
+  "An id for each request": {
+    cells: ["remember", "crash-between", "on-disk", "atomic-figure"],
+    questions: [["What is stored in", /twice\.|An id protects a row/]],
+  },
+  "You are the client": oneProblem("practise-you-are-the-client"),
+  "An election": {
+    cells: ["player", "roles-figure"],
+    questions: [["What do the others do when A crashes?", /term 2|Both elections/]],
+  },
+  "One vote per term": {
+    cells: ["votes-figure", "votes-for-all", "forgotten-vote"],
+    questions: [["Why can two candidates not both", /majorities/]],
+  },
+  "You are a server": oneProblem("practise-you-are-a-server"),
+  "Sam's booking": {
+    cells: ["cut-figure", "sam-and-ben", "logs"],
+    questions: [["What should A tell Sam", /committed/]],
+  },
+};
+
+for (const { words } of parts.filter(({ address }) => !address.includes("#cell-task-")))
+  test(`${words}: each picture is seen whole, and each answer after its question`, { ...sampledIf(words === "An election"), timeout: 120_000 }, async () => {
+    const { cells, questions, endText } = expected[words]!;
+    const { texts, seen, unseen, letters } = await clickThrough(await open(words), 1, folderFor(words), endText);
+    console.log(words, texts.length, JSON.stringify(letters));
+    expect(unseen.filter((name) => endText === undefined || cells.includes(name.split(" ")[0]!))).toEqual([]);
+    expect(seen.map((name) => name.split(" ")[0])).toEqual(expect.arrayContaining([...cells]));
+    for (const [question, answer] of questions) {
+      const asked = texts.findIndex((text) => text.includes(question));
+      expect(asked, question).toBeGreaterThanOrEqual(0);
+      expect(texts.findIndex((text) => answer.test(text)), question).toBeGreaterThan(asked);
+    }
+  });
+
+async function photograph(page: Page, name: string): Promise<void> {
+  const folder = folderFor("exercises");
+  if (folder) await page.screenshot({ path: join(folder, `${name}.png`) });
+}
+
+test("idempotent-receiver: the room gets the task, its address, a countdown and a failing run", async () => {
+  const page = await open("`idempotent-receiver`");
+  await page.getByLabel("Countdown").selectOption("35");
   await page.getByRole("button", { name: "Address" }).click();
   await page.getByLabel("Address of your site").fill("example.org/ds");
-  await page.reload();
-  const code = page.getByRole("img", { name: "QR code for https://example.org/ds" });
-  await code.waitFor();
-  await poll(() => page.evaluate('document.querySelector(".address-slide img").naturalWidth')).toBeGreaterThan(0);
-  await page.keyboard.press("ArrowRight");
+  const code = page.getByAltText("QR code for https://example.org/ds/05-two-generals.html#cell-task-idempotent-receiver");
+  await poll(() => code.evaluate((image) => Reflect.get(image, "naturalWidth"))).toBeGreaterThan(0);
+  await page.keyboard.press("PageDown");
   await code.waitFor({ state: "hidden" });
-
-  const pressUntil = async (isThere: () => Promise<boolean>): Promise<void> => {
-    for (let press = 0; press < 10 && !(await isThere()); press++) {
-      await poll(() => page.locator(".player-room:visible").count()).toBe(0);
-      await page.keyboard.press("ArrowRight", { delay: 100 });
-    }
-    expect(await isThere()).toBe(true);
-  };
-  const isWhole = async (cell: string): Promise<boolean> => {
-    const box = await cellOf(page, cell).boundingBox();
-    return box !== null && box.y >= 0 && box.y + box.height <= 671;
-  };
-  await pressUntil(() => cellOf(page, "quiet-day").getByRole("button", { name: "Pause" }).isVisible());
-  await pressUntil(() => isWhole("what-is-stored"));
-  expect([await isWhole("bob-twice"), await cellOf(page, "two-bobs").count()]).toEqual([true, 0]);
-
-  await page.getByLabel("Countdown").selectOption("30");
-  await page.goto("about:blank");
-  await page.goto(`${server.origin}/05-two-generals.html?present#cell-predict-once`);
-  await poll(() => cellOf(page, "predict-once").locator(".hands button").nth(1).innerText()).toMatch(/^2\./);
-  await page.goto(`${server.origin}/05-two-generals.html?present#cell-task-idempotent-receiver`);
-  await poll(() => page.locator(".countdown").innerText()).toMatch(/^29:\d\d\s+Finished early\?/);
-  await page.clock.setFixedTime(Date.now() + 30 * 60_000);
+  await page.reload();
+  await poll(() => page.locator(".countdown").innerText()).toMatch(/^34:\d\d\s+Finished early\?/);
+  await photograph(page, "task");
+  const exercise = cellOf(page, "check-idempotent-receiver");
+  await exercise.getByRole("button", { name: "Check", exact: true }).click();
+  await exercise.locator(".player-output, .player-room").first().waitFor({ timeout: 30_000 });
+  const { seen } = await clickThrough(page, 1, folderFor("failing run"), "Repair: the double top-up");
+  expect(seen).toContain("check-idempotent-receiver player-output 1");
+  await page.clock.setFixedTime(Date.now() + 35 * 60_000);
   await page.getByText("Time is up").waitFor();
+}, 120_000);
+
+test("two-leaders: a move is played by its number", async () => {
+  const page = await open("`two-leaders`");
+  await page.getByRole("button", { name: "Play it step by step" }).click();
+  await page.getByText("What happens after step 0?").waitFor({ timeout: 30_000 });
+  await page.keyboard.press("1");
+  await page.getByText("What happens after step 1?").waitFor();
+  await photograph(page, "moves");
 }, 120_000);

@@ -2,6 +2,7 @@
 // @module-tag release
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { clickThrough } from "../support/clicker";
 import { copyOfTheCourse, type CourseFolder } from "../support/course";
 import { cellOf, launch, newContext, poll, serve } from "../support/harness";
 import { keepsWork, type CourseServer } from "../support/place";
@@ -61,17 +62,13 @@ if (keepsWork) {
     ]);
     await notes.getByRole("timer").waitFor();
     expect(await notes.locator("[aria-current]").innerText()).toBe("A number for every request");
-    // The clock has just begun, and this section is planned for minute 5.
+    // The clock has just begun, and this section is planned for minute 8.
     await notes
       .locator(".notes-now")
-      .getByText(/^[45] minutes early$/)
+      .getByText(/^[78] minutes early$/)
       .waitFor();
     // A clicker goes through the section first, and then to the next one.
-    const before = await step(page);
-    const top = await page.evaluate("scrollY");
-    await page.keyboard.press("PageDown");
-    expect([await step(page), await page.evaluate("scrollY")]).not.toEqual([before, top]);
-    for (let press = 0; press < 30 && (await step(page)) === before; press++) await page.keyboard.press("PageDown");
+    expect((await clickThrough(page)).texts.length).toBeGreaterThan(1);
     await expect.poll(() => notes.locator("[aria-current]").innerText()).not.toBe("A number for every request");
     // The address can be saved: it opens the same step, presented.
     await page.reload();
@@ -91,13 +88,13 @@ if (keepsWork) {
     };
     const first = await context.newPage();
     await first.goto(`${server.origin}/14-raft-election.html?present#section-the-leader-crashes`);
-    await first.evaluate(`localStorage.setItem("distlab:lesson-began", Date.now() - 71 * 60_000)`);
+    await first.evaluate(`localStorage.setItem("distlab:lesson-began", Date.now() - 70 * 60_000)`);
     const older = await notesOf(first);
     await older.getByText(/^[34] minutes late$/).waitFor();
     await older.getByText("What does each server know?").waitFor();
-    await older.getByRole("button", { name: "Next, at minute 68: Two leaders" }).click();
+    await older.getByRole("button", { name: "Next, at minute 67: Exercise two-leaders" }).click();
     await older.getByText("On time").waitFor();
-    expect(first.url()).toMatch(/\?present#cell-your-turn$/);
+    expect(first.url()).toMatch(/\?present#cell-task-two-leaders$/);
 
     const second = await context.newPage();
     await second.goto(`${server.origin}/05-two-generals.html?present#section-one-row`);
@@ -113,8 +110,7 @@ if (keepsWork) {
     await page.goto(`${server.origin}/05-two-generals.html?present#section-one-row`);
     await page.getByText("What has the replica stored?").waitFor();
     expect(await cellOf(page, "two-bobs").count()).toBe(0);
-    for (let press = 0; press < 9 && (await cellOf(page, "two-bobs").count()) === 0; press++)
-      await page.keyboard.press("ArrowRight", { delay: 50 });
+    await clickThrough(page, 1, undefined, "Bob is stored twice");
     await cellOf(page, "two-bobs").getByText("10 Bob").waitFor();
 
     await page.goto("about:blank");

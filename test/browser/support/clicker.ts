@@ -10,8 +10,10 @@ interface Stop {
   readonly things: readonly (readonly [name: string, isSeen: boolean])[];
   /** The names of the things that begin above the screen. */
   readonly above: readonly string[];
-  /** The paragraphs, questions and captions that are whole and uncovered. */
+  /** The paragraphs, questions, captions and narrated sentences that are whole and uncovered. */
   readonly text: string;
+  /** The size of the smallest letters in each thing that is seen, in pixels. */
+  readonly letters: readonly (readonly [name: string, size: number])[];
   /** Differs from the last stop's if the press has changed anything. */
   readonly state: string;
 }
@@ -39,10 +41,18 @@ const look = `(async () => {
     return [cellOf(one), one.classList[0], same.indexOf(one) + 1, one.querySelector(".problem-title")?.innerText ?? ""].join(" ").trim();
   };
   const step = document.querySelector(".presenter-step").innerText;
-  const text = all(".prose > *, .predict, figcaption").filter(isSeen).map((one) => one.innerText).join("\\n");
+  const wordsOf = (one) => one.shadowRoot ? one.shadowRoot.querySelector(".dln-sentence")?.innerText ?? "" : one.innerText;
+  const text = all(".prose > *, .predict, figcaption, .player-host").filter(isSeen).map(wordsOf).join("\\n");
+  const within = (root) => [...(root.shadowRoot ?? root).children].flatMap((one) => [one, ...within(one)]);
+  const sizesIn = (thing) => within(thing)
+    .filter((one) => [...one.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.data.trim() !== ""))
+    .filter((one) => one.checkVisibility({ visibilityProperty: true }) && one.getBoundingClientRect().height > 2)
+    .map((one) => [parseFloat(getComputedStyle(one).fontSize), one.getScreenCTM?.(), one.currentCSSZoom])
+    .map(([size, matrix, zoom]) => Math.round(size * (matrix ? Math.hypot(matrix.a, matrix.b) : zoom)));
+  const letters = things.filter(isSeen).map((one) => [nameOf(one), Math.min(...sizesIn(one))]);
   const runs = all(".player-host").map((one) => one.shadowRoot?.innerHTML);
   const above = things.filter((one) => one.getBoundingClientRect().top < 0).map(nameOf);
-  return { step, text, above, things: things.map((one) => [nameOf(one), isSeen(one)]), state: [step, layout(), text, runs].join() };
+  return { step, text, above, letters, things: things.map((one) => [nameOf(one), isSeen(one)]), state: [step, layout(), text, runs].join() };
 })()`;
 
 export interface Walk {
@@ -52,6 +62,8 @@ export interface Walk {
   readonly seen: readonly string[];
   /** Those that never were. Things above the place where the walk began do not count. */
   readonly unseen: readonly string[];
+  /** The size of the smallest letters that each seen thing had at any stop, in pixels. */
+  readonly letters: Readonly<Record<string, number>>;
 }
 
 const maxPresses = 300;
@@ -59,14 +71,15 @@ const maxPresses = 300;
 /**
  * Presses on from where a presenting page stands, until it has left this many sections or the chapter ends.
  * @param screenshots a folder that gets a picture of each stop
+ * @param endText ends the walk early, before the stop that shows it
  */
-export async function clickThrough(page: Page, sectionCount = 1, screenshots?: string): Promise<Walk> {
+export async function clickThrough(page: Page, sectionCount = 1, screenshots?: string, endText?: string): Promise<Walk> {
   await page.locator("html[data-live] .presenter").waitFor();
   const stops: Stop[] = [];
   const steps = new Set<string>();
   for (;;) {
     const stop = (await page.evaluate(look)) as Stop;
-    if (steps.add(stop.step).size > sectionCount) break;
+    if (steps.add(stop.step).size > sectionCount || (endText !== undefined && stop.text.includes(endText))) break;
     if (stop.state === stops.at(-1)?.state && /^(\d+) of \1$/.test(stop.step)) break;
     if (stops.push(stop) > maxPresses) throw new Error(`${maxPresses} presses have not passed step ${stop.step}`);
     if (screenshots !== undefined)
@@ -78,5 +91,6 @@ export async function clickThrough(page: Page, sectionCount = 1, screenshots?: s
   const unseen = new Set(
     things.map(([name]) => name).filter((name) => !seen.has(name) && !stops[0]!.above.includes(name)),
   );
-  return { texts: stops.map(({ text }) => text), seen: [...seen], unseen: [...unseen] };
+  const letters = Object.fromEntries(stops.flatMap((stop) => stop.letters).toSorted((one, other) => other[1] - one[1]));
+  return { letters, texts: stops.map(({ text }) => text), seen: [...seen], unseen: [...unseen] };
 }

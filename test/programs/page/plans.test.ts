@@ -10,6 +10,8 @@ import {
   partAfter,
   partAt,
 } from "../../../app/page/model/lesson";
+import { exerciseMinutes } from "../../../app/course/exercise-minutes";
+import { exerciseOf } from "../../../app/notebook/exercise";
 import { mainPathOf } from "../../../app/notebook/deeper";
 import { readNotebook } from "../../../app/notebook/notebook";
 import { presentationStepsOf, type PresentationStep } from "../../../app/page/model/presentation-steps";
@@ -57,10 +59,20 @@ test("the plans' times follow from the chapters' minutes (-u writes them)", asyn
   await expect(text).toMatchFileSnapshot(path);
 });
 
+test("the weeks set every exercise of their chapters' main paths, with its minutes, and mark the others", () => {
+  const chapters = new Set(weekRows.flatMap((row) => linksIn(row[1]!)).map(({ address }) => address.split(".")[0]!));
+  const onPath = [...chapters]
+    .flatMap((chapter) => mainPathOf(notebookOf(chapter).cells))
+    .flatMap((cell) => exerciseOf(cell) ?? [])
+    .map((id) => `${id.split("/")[1]} ${exerciseMinutes.get(id)}`);
+  const unmarked = weekRows.flatMap((row) => row[2]!.replaceAll(/[`+]/g, "").split(", ")).filter((one) => !one.includes("†"));
+  expect(unmarked.toSorted()).toEqual(onPath.toSorted());
+});
+
 test("the notes follow a plan that goes back in a chapter", () => {
   const reached = ["section-the-leader-crashes", "section-one-vote-per-term"];
   expect(partAt("14-raft-election", reached)?.title).toBe("One vote per term");
-  expect(partAt("14-raft-election", [...reached, "cell-your-turn"])?.title).toBe("Two leaders");
+  expect(partAt("14-raft-election", [...reached, "cell-task-two-leaders"])?.title).toBe("Exercise two-leaders");
 });
 
 test.each(["Ninety minutes", "Half a day", "Two days", "Twelve weeks"])("%s: each link opens a step", (title) => {
@@ -114,7 +126,7 @@ test("a lesson is late when a part goes on beyond its minutes; a break counts wi
 test("twelve weeks and two more: 19 chapters, two weeks for chapter 15, and a time for each exercise", () => {
   const weeks = weekRows.map(([, chapters = "", exercises = "", hours = ""]) => ({
     chapters: linksIn(chapters).map(({ words }) => words),
-    exercises: exercises.split(", ").map((one) => /^`([\w-]+)` (\d+)$/.exec(one)?.slice(1) ?? [one, "no time"]),
+    exercises: exercises.split(", ").map((one) => /^`([\w-]+)`[†+]? (\d+)$/.exec(one)?.slice(1) ?? [one, "no time"]),
     hours: Number(hours.replace("½", ".5")),
   }));
   expect(weeks).toHaveLength(14);

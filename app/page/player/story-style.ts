@@ -1,6 +1,7 @@
 /**
  * The CSS of a narrated player, within its shadow root. `dln` prefixes its classes. `data-story` is set while the
- * details are hidden. `--story-height` is the most that the drawing may take (style/player.css).
+ * details are hidden. `--story-height` is the most that the drawing may take (style/player.css). On a wall, the
+ * rules and the hint give their room to the drawing after the first stop: see `--told-extras` and `--told-height`.
  */
 export const storyStyle = `
 .dln-rules{padding:7px 16px;border-bottom:1px solid var(--dl-line);color:var(--dl-soft)}
@@ -18,7 +19,7 @@ export const storyStyle = `
 .dln-buttons [aria-disabled=true]{opacity:.4;cursor:default}
 .dln-buttons :focus-visible{outline:2px solid var(--dl-accent);outline-offset:2px}
 .dln-place{color:var(--dl-soft)}
-.dln-foot slot{grid-column:1/-1;display:grid;align-items:center;min-height:33px}
+.dln-foot slot{grid-column:1/-1;display:grid;align-items:center;min-height:var(--hint-height,33px)}
 .dln-hint{font-weight:550}
 .dln-try{grid-column:1/-1;font-weight:650;line-height:1.3;color:var(--dl-accent)}
 .dln-try.is-met{color:var(--dl-good)}
@@ -36,6 +37,8 @@ export const storyStyle = `
 .dln-named{stroke-width:3}
 @container (min-width:621px){
 .dlp[data-story] .dlm{--tall:var(--story-height,999em)}
+.dlp[data-story]:has(.dln-buttons>[aria-disabled=false]:first-child) .dlm{--tall:var(--told-height,var(--story-height,999em))}
+.dlp[data-story]:has(.dln-buttons>[aria-disabled=false]:first-child) :is(.dln-rules:not(:empty),.dln-hint){display:var(--told-extras,block)}
 .dln-buttons{grid-row:1}
 .dln-foot .dln-try{grid-row:1;margin:0 8.5em 0 22.5em}}
 @container (max-width:620px){

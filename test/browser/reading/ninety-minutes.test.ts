@@ -136,3 +136,15 @@ test("two-leaders: a move is played by its number", async () => {
   await page.getByText("What happens after step 1?").waitFor();
   await photograph(page, "moves");
 }, 120_000);
+
+test("one press too many is undone by one press back, and fast presses skip no sentence", async () => {
+  const page = await open("An election");
+  const { texts } = await clickThrough(page);
+  await page.keyboard.press("PageUp");
+  expect((await clickThrough(page)).texts).toEqual(texts.slice(-1));
+  const place = cellOf(page, "player").locator(".dln-place");
+  for (let press = 0; press < 30 && !(await place.textContent())!.startsWith("1 of"); press++)
+    await page.keyboard.press("PageUp", { delay: 100 });
+  await Promise.all([1, 2, 3].map(() => page.keyboard.press("PageDown")));
+  await poll(() => place.innerText()).toMatch(/^4 of/);
+}, 120_000);

@@ -169,10 +169,13 @@ export function Presenter({ chapter }: { chapter: OpenChapter }): JSX.Element {
   const stepIndex = Math.max(0, routeStepIndex);
   const cells = steps[stepIndex]?.cells ?? [];
   const clicker = useMemo(() => new Clicker(chapter), [chapter]);
+  // One press too many is undone by one press back: a section is entered backwards where it was left.
+  const leftAt = useMemo(() => new Map<number, number>(), [chapter]);
   const advance = (direction: number): void => {
     if (clicker.press(direction)) return;
     const step = steps[stepIndex + direction];
     if (step === undefined) return;
+    leftAt.set(stepIndex, scrollY);
     setSectionInUrl(chapter.id, step.slug === "" ? null : step.slug);
     route.value = {
       ...route.peek(),
@@ -182,6 +185,7 @@ export function Presenter({ chapter }: { chapter: OpenChapter }): JSX.Element {
       isStep: true,
     };
     scrollTo({ top: 0 });
+    if (direction < 0) requestAnimationFrame(() => scrollTo({ top: leftAt.get(stepIndex - 1) ?? 0, behavior: "instant" }));
   };
   usePresentationKeys(advance);
   useNotesChannel(chapter, steps, stepIndex);

@@ -1,7 +1,7 @@
 /**
  * The CSS of a narrated player, within its shadow root. `dln` prefixes its classes. `data-story` is set while the
  * details are hidden. `--story-height` is the most that the drawing may take (style/player.css). On a wall, the
- * rules and the hint give their room to the drawing after the first stop: see `--told-extras` and `--told-height`.
+ * drawing gets the hint's room, and after the first stop the rules' too: see `--told-extras` and `--told-height`.
  */
 export const storyStyle = `
 .dln-rules{padding:7px 16px;border-bottom:1px solid var(--dl-line);color:var(--dl-soft)}
@@ -38,7 +38,7 @@ export const storyStyle = `
 @container (min-width:621px){
 .dlp[data-story] .dlm{--tall:var(--story-height,999em)}
 .dlp[data-story]:has(.dln-buttons>[aria-disabled=false]:first-child) .dlm{--tall:var(--told-height,var(--story-height,999em))}
-.dlp[data-story]:has(.dln-buttons>[aria-disabled=false]:first-child) :is(.dln-rules:not(:empty),.dln-hint){display:var(--told-extras,block)}
+.dlp[data-story]:has(.dln-buttons>[aria-disabled=false]:first-child) .dln-rules:not(:empty),.dln-hint{display:var(--told-extras,block)}
 .dln-buttons{grid-row:1}
 .dln-foot .dln-try{grid-row:1;margin:0 8.5em 0 22.5em}}
 @container (max-width:620px){

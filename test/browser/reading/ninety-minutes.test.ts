@@ -93,6 +93,9 @@ for (const { words } of parts.filter(({ address }) => !address.includes("#cell-t
     const { cells, questions, endText } = expected[words]!;
     const { texts, seen, unseen, letters } = await clickThrough(await open(words), 1, folderFor(words), endText);
     console.log(words, texts.length, JSON.stringify(letters));
+    // Arrows' labels in a narrated run, and a problem's two runs side by side, are smaller than the wall's 18 px.
+    const minSize = (name: string): number => (/player-output|^practise/.test(name) ? 14 : 18);
+    expect(Object.entries(letters).filter(([name, size]) => size < minSize(name))).toEqual([]);
     expect(unseen.filter((name) => endText === undefined || cells.includes(name.split(" ")[0]!))).toEqual([]);
     expect(seen.map((name) => name.split(" ")[0])).toEqual(expect.arrayContaining([...cells]));
     for (const [question, answer] of questions) {
@@ -120,13 +123,30 @@ test("idempotent-receiver: the room gets the task, its address, a countdown and 
   await poll(() => page.locator(".countdown").innerText()).toMatch(/^34:\d\d\s+Finished early\?/);
   await photograph(page, "task");
   const exercise = cellOf(page, "check-idempotent-receiver");
+  await exercise.locator(".cm-content").click();
+  await page.keyboard.press("ControlOrMeta+a");
+  await page.keyboard.insertText(
+    'export function receive(state: any, { id, body }: any, client: any, out: any) {\n  out.send(client, { kind: "Reply", id, result: state.rows.push(body) });\n}',
+  );
   await exercise.getByRole("button", { name: "Check", exact: true }).click();
-  await exercise.locator(".player-output, .player-room").first().waitFor({ timeout: 30_000 });
+  await exercise.locator(".result").waitFor({ timeout: 30_000 });
   const { seen } = await clickThrough(page, 1, folderFor("failing run"), "Repair: the double top-up");
   expect(seen).toContain("check-idempotent-receiver player-output 1");
   await page.clock.setFixedTime(Date.now() + 35 * 60_000);
   await page.getByText("Time is up").waitFor();
 }, 120_000);
+
+test("both counts of a problem are wide bars, and the clicker goes on from a count to a reason for and one against", async () => {
+  const page = await open("You are the client");
+  const problem = cellOf(page, "practise-you-are-the-client");
+  await problem.getByRole("button", { name: "Count again" }).waitFor();
+  await page.keyboard.type("20\n9\n12\n5\n1\n\n24\n2\n22", { delay: 50 });
+  await photograph(page, "counts");
+  for (const count of [0, 1])
+    expect((await problem.locator(".hands-bars i").nth(count).boundingBox())!.width).toBeGreaterThan(300);
+  const { texts } = await clickThrough(page, 1, folderFor("counts"), "Problem 2 of");
+  expect(new Set(texts).size).toBe(3);
+});
 
 test("two-leaders: a move is played by its number", async () => {
   const page = await open("`two-leaders`");

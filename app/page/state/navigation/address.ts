@@ -38,7 +38,7 @@ export interface Route {
   readonly text: string | null;
   /** The exercise whose workbench covers the chapter: its id after the slash. */
   readonly workbench?: string;
-  /** True if the presenter stepped to the section. Unlike a link, that leaves a deeper section folded. */
+  /** True if the presenter stepped to the section. It then scrolls by itself, and leaves a deeper section folded. */
   readonly isStep?: boolean;
 }
 

@@ -164,7 +164,7 @@ export function useScrollToRoute(chapter: OpenChapter, isChapterLoaded: boolean)
     const { hasScrolled, hasInteracted } = consumeEarlyScroll();
     if (hasInteracted || currentRoute.workbench !== undefined) return;
     const { section, cell, text } = currentRoute;
-    if (currentRoute.isStep && closedSectionAround(findSectionHeading(section ?? "")) !== null) return;
+    if (currentRoute.isStep) return;
     const historyPosition = takePositionFromHistory();
     if (historyPosition !== null && findCellElement(historyPosition.cell) !== null)
       return holdInView(() => findCellElement(historyPosition.cell), historyPosition.below);

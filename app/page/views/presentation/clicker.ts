@@ -13,9 +13,9 @@ const minMove = 100;
 /** For this long, presses wait for a run or a problem that is still loading. */
 const maxLoadingMs = 3000;
 const loadingSelector = '.player-room, .predict[aria-busy="true"]';
-/** *Show the result* of a prediction or a problem, *Next problem*, and a question of the text with a folded answer. */
+/** *Show the result*, a problem's next explanation, *Next problem*, and a question of the text with a folded answer. */
 const answerButtonSelector =
-  ".predict > .primary, .problem > footer .primary, .text-cell details:not([open]) > summary";
+  ".predict > .primary, .problem-tabs > [aria-pressed=true] + button, .problem > footer .primary, .text-cell details:not([open]) > summary";
 
 /** Returns whether the page has moved. */
 function move(distance: number): boolean {

@@ -56,7 +56,8 @@ export const lesson: readonly LessonPart[] = [
   {
     startMinute: 67,
     title: "Exercise two-leaders",
-    instructions: "Type the number of each move that the room calls out. One must be a crash. What must a server save, and when?",
+    instructions:
+      "Type the number of each move that the room calls out. One must be a crash. What must a server save, and when?",
     target: { chapter: election, place: { cell: "task-two-leaders" } },
   },
   {
@@ -86,8 +87,15 @@ export const formatLessonAnchor = (anchor: ChapterAnchor): string =>
 /** The part being presented: the one at the last anchor reached, unless its section is over. */
 export const partAt = (chapter: string, reachedAnchors: readonly string[]): LessonPart | undefined =>
   reachedAnchors
-    .slice(Math.max(0, reachedAnchors.findLastIndex((anchor) => anchor.startsWith("section-"))))
-    .flatMap((anchor) => lesson.filter(({ target }) => target?.chapter === chapter && formatLessonAnchor(target.place) === anchor))
+    .slice(
+      Math.max(
+        0,
+        reachedAnchors.findLastIndex((anchor) => anchor.startsWith("section-")),
+      ),
+    )
+    .flatMap((anchor) =>
+      lesson.filter(({ target }) => target?.chapter === chapter && formatLessonAnchor(target.place) === anchor),
+    )
     .at(-1);
 
 export const isLessonStart = (chapter: string, section: string): boolean =>

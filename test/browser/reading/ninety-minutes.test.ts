@@ -29,7 +29,10 @@ const folderFor = (part: string): string | undefined =>
   process.env["DISTLAB_STOPS"] && join(process.env["DISTLAB_STOPS"], part.replaceAll(/\W/g, ""));
 
 async function open(part: string): Promise<Page> {
-  const context = await newContext(browser, server, { viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" });
+  const context = await newContext(browser, server, {
+    viewport: { width: 1280, height: 720 },
+    reducedMotion: "reduce",
+  });
   const page = await context.newPage();
   const errors: string[] = [];
   page.on("pageerror", (error) => errors.push(error.message));
@@ -39,7 +42,9 @@ async function open(part: string): Promise<Page> {
   });
   // A room reaches the course over plain HTTP, where a page lacks this function.
   await page.addInitScript("delete Crypto.prototype.randomUUID");
-  await page.goto(`${server.origin}/${parts.find(({ words }) => words === part)!.address}`);
+  await page.goto(
+    `${server.origin}/${[...parts, ...linksIn(planOf("Half a day"))].find(({ words }) => words === part)!.address}`,
+  );
   await page.locator("html[data-live] .presenter").waitFor();
   return page;
 }
@@ -89,21 +94,36 @@ const expected: Readonly<Record<string, Expected>> = {
 };
 
 for (const { words } of parts.filter(({ address }) => !address.includes("#cell-task-")))
-  test(`${words}: each picture is seen whole, and each answer after its question`, { ...sampledIf(words === "An election"), timeout: 120_000 }, async () => {
-    const { cells, questions, endText } = expected[words]!;
-    const { texts, seen, unseen, letters } = await clickThrough(await open(words), 1, folderFor(words), endText);
-    console.log(words, texts.length, JSON.stringify(letters));
-    // Arrows' labels in a narrated run, and a problem's two runs side by side, are smaller than the wall's 18 px.
-    const minSize = (name: string): number => (/player-output|^practise/.test(name) ? 14 : 18);
-    expect(Object.entries(letters).filter(([name, size]) => size < minSize(name))).toEqual([]);
-    expect(unseen.filter((name) => endText === undefined || cells.includes(name.split(" ")[0]!))).toEqual([]);
-    expect(seen.map((name) => name.split(" ")[0])).toEqual(expect.arrayContaining([...cells]));
-    for (const [question, answer] of questions) {
-      const asked = texts.findIndex((text) => text.includes(question));
-      expect(asked, question).toBeGreaterThanOrEqual(0);
-      expect(texts.findIndex((text) => answer.test(text)), question).toBeGreaterThan(asked);
-    }
-  });
+  test(
+    `${words}: each picture is seen whole, and each answer after its question`,
+    { ...sampledIf(words === "An election"), timeout: 120_000 },
+    async () => {
+      const { cells, questions, endText } = expected[words]!;
+      const { texts, seen, unseen, letters } = await clickThrough(await open(words), 1, folderFor(words), endText);
+      // A narrated run's labels, and the buttons under a problem's answer, fall short of the wall's 18 px.
+      const minSize = (name: string): number => (/player-output|^practise/.test(name) ? 14 : 18);
+      expect(Object.entries(letters).filter(([name, size]) => size < minSize(name))).toEqual([]);
+      expect(unseen.filter((name) => endText === undefined || cells.includes(name.split(" ")[0]!))).toEqual([]);
+      expect(seen.map((name) => name.split(" ")[0])).toEqual(expect.arrayContaining([...cells]));
+      for (const [question, answer] of questions) {
+        const asked = texts.findIndex((text) => text.includes(question));
+        expect(asked, question).toBeGreaterThanOrEqual(0);
+        expect(
+          texts.findIndex((text) => answer.test(text)),
+          question,
+        ).toBeGreaterThan(asked);
+      }
+    },
+  );
+
+test.each(["who gets an answer", "takes one node's place"])(
+  "half a day, %s: the problems are seen whole",
+  async (words) => {
+    const { seen, unseen } = await clickThrough(await open(words), 1, folderFor(words), "Problem 3 of");
+    expect(seen.length).toBeGreaterThan(1);
+    expect(unseen).toEqual([]);
+  },
+);
 
 async function photograph(page: Page, name: string): Promise<void> {
   const folder = folderFor("exercises");
@@ -115,7 +135,9 @@ test("idempotent-receiver: the room gets the task, its address, a countdown and 
   await page.getByLabel("Countdown").selectOption("35");
   await page.getByRole("button", { name: "Address" }).click();
   await page.getByLabel("Address of your site").fill("example.org/ds");
-  const code = page.getByAltText("QR code for https://example.org/ds/05-two-generals.html#cell-task-idempotent-receiver");
+  const code = page.getByAltText(
+    "QR code for https://example.org/ds/05-two-generals.html#cell-task-idempotent-receiver",
+  );
   await poll(() => code.evaluate((image) => Reflect.get(image, "naturalWidth"))).toBeGreaterThan(0);
   await page.keyboard.press("PageDown");
   await code.waitFor({ state: "hidden" });

@@ -73,7 +73,12 @@ const maxPresses = 300;
  * @param screenshots a folder that gets a picture of each stop
  * @param endText ends the walk early, before the stop that shows it
  */
-export async function clickThrough(page: Page, sectionCount = 1, screenshots?: string, endText?: string): Promise<Walk> {
+export async function clickThrough(
+  page: Page,
+  sectionCount = 1,
+  screenshots?: string,
+  endText?: string,
+): Promise<Walk> {
   await page.locator("html[data-live] .presenter").waitFor();
   const stops: Stop[] = [];
   const steps = new Set<string>();

@@ -65,7 +65,9 @@ test("the weeks set every exercise of their chapters' main paths, with its minut
     .flatMap((chapter) => mainPathOf(notebookOf(chapter).cells))
     .flatMap((cell) => exerciseOf(cell) ?? [])
     .map((id) => `${id.split("/")[1]} ${exerciseMinutes.get(id)}`);
-  const unmarked = weekRows.flatMap((row) => row[2]!.replaceAll(/[`+]/g, "").split(", ")).filter((one) => !one.includes("†"));
+  const unmarked = weekRows
+    .flatMap((row) => row[2]!.replaceAll(/[`+]/g, "").split(", "))
+    .filter((one) => !one.includes("†"));
   expect(unmarked.toSorted()).toEqual(onPath.toSorted());
 });
 

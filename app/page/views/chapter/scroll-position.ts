@@ -12,7 +12,6 @@ import {
   findSectionHeading,
   takePositionFromHistory,
   currentReadingPosition,
-  closedSectionAround,
   unfoldAround,
 } from "../../state/navigation/reading-position";
 import { presenting } from "../../state/navigation/presenting";

@@ -1,7 +1,8 @@
 /** Measures what is on the wall. A block is what a room should see whole: a paragraph, a piece of code, or an output. */
 
 /** A result is shown piece by piece, so that its story's run gets a stop of its own. */
-const exercisePart = ":is(.exercise, .outcome, .result, .harm, .failing-run) > :not(.outcome, .result, .harm, .failing-run)";
+const exercisePart =
+  ":is(.exercise, .outcome, .result, .harm, .failing-run) > :not(.outcome, .result, .harm, .failing-run)";
 const blockSelector = [".prose > *", ".cell-editor", ".output", ".player-output", exercisePart, ".deeper > summary"]
   .map((selector) => `.cells ${selector}`)
   .join(",");

@@ -185,7 +185,8 @@ export function Presenter({ chapter }: { chapter: OpenChapter }): JSX.Element {
       isStep: true,
     };
     scrollTo({ top: 0 });
-    if (direction < 0) requestAnimationFrame(() => scrollTo({ top: leftAt.get(stepIndex - 1) ?? 0, behavior: "instant" }));
+    if (direction < 0)
+      requestAnimationFrame(() => scrollTo({ top: leftAt.get(stepIndex - 1) ?? 0, behavior: "instant" }));
   };
   usePresentationKeys(advance);
   useNotesChannel(chapter, steps, stepIndex);

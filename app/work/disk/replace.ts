@@ -74,11 +74,14 @@ export async function replaceFile(folder: string, path: string, replacement: Rep
     return fate;
   } catch (error) {
     if (error instanceof ChangedMeanwhile) return replaceFile(folder, path, replacement);
-    // A folder in the file's place is a person's, too.
-    if (errorCode(error) === "EISDIR") return "kept";
+    // A folder in the file's place is a person's, too, and so is a file in its folder's place.
+    if (errorCode(error) === "EISDIR" || (await isBelowFile(target))) return "kept";
     throw error;
   }
 }
+
+const isBelowFile = async (path: string): Promise<boolean> =>
+  (await stat(path).catch((error: unknown) => errorCode(error))) === "ENOTDIR";
 
 /** Writes atomically. A symbolic link is followed, not replaced. */
 async function write(path: string, content: Buffer, mode: number | undefined, verify: () => Promise<void>) {

@@ -3,9 +3,10 @@ import { existsSync } from "node:fs";
 import { lstat } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { Checkout, type TreeEntry } from "../../../course/git";
+import { backUpContent } from "../files";
 import { applyChanges, type Say } from "./apply";
 import { updateFolder, UpdateError } from "./journal";
-import { baseOf, isOnlyRun, mergeFile, type Change } from "./merge-file";
+import { baseOf, isAnswer, isOnlyRun, mergeFile, type Change } from "./merge-file";
 import { filesAt } from "./new-files";
 
 /** Later updates find their merge commits by this text, so it must not change. */
@@ -47,18 +48,23 @@ async function requireIdleGit(git: Checkout): Promise<void> {
   }
   if (existsSync(resolve(git.folder, merge)))
     throw new UpdateError("a git merge is unfinished", "Finish it with git commit, or undo it with git merge --abort.");
+  const unmerged = new Set((await git.run("ls-files", "--unmerged")).match(/(?<=\t).+/g));
+  if (unmerged.size > 0) {
+    const message = `git has unresolved conflicts in ${[...unmerged].join(", ")}`;
+    throw new UpdateError(message, "Resolve them, and mark each file with git add.");
+  }
 }
 
 /**
  * The commits that the teacher's branch has been at, newest first. After a rewritten history, only git's log of the
- * fetches knows the earlier ones. If the learner has pushed to the branch, those may be the learner's own work.
+ * fetches knows the earlier ones. If the branch is local, or the learner has pushed to it, those may be the learner's.
  */
 async function publishedCommits(git: Checkout): Promise<readonly [string, ...string[]]> {
   const [newest = "", name = ""] = (
     await git.run("rev-parse", "@{upstream}", "--symbolic-full-name", "@{upstream}")
   ).split("\n");
   const log = (await git.tryRun("log", "--walk-reflogs", "--no-show-signature", "--format=%H %gs", name, "--")) ?? "";
-  if (log === "" || log.includes("update by push")) return [newest];
+  if (log === "" || !name.startsWith("refs/remotes/") || log.includes("update by push")) return [newest];
   const fetched = log.split("\n").map((line) => line.split(" ")[0]!);
   const cloned = await git.tryRun("rev-parse", "--verify", "--quiet", `${name}@{${fetched.length}}`);
   return [newest, ...new Set([...fetched, cloned ?? newest])];
@@ -90,22 +96,31 @@ export async function updateClone(course: string, branch: string, say: Say): Pro
   const entries = await git.changedEntries(from, to);
   const paths = entries.map(({ path }) => path);
   const [before, after] = [await filesAt(git, from, paths, scratch), await filesAt(git, to, paths, scratch)];
+  const isRewritten = published.includes(from) && (await git.tryRun("merge-base", "--is-ancestor", from, to)) === null;
+  if (isRewritten) await keepCommit(git, from, say);
+  // The earlier commits may have come from the learner's own fork. Only a stub is then known to be the course's.
+  const stubPaths = paths.flatMap((path) => (isRewritten && isAnswer(path) ? `test/${path}` : []));
+  const stubs = await filesAt(git, from, stubPaths, scratch);
   const changes = paths
     .filter((path) => before.has(path) || after.has(path))
     .map((path): Change => {
       const { bytes: content = null, mode } = after.get(path) ?? {};
-      return { path, base: baseOf(before.get(path)?.bytes), content, mode };
+      return { path, base: baseOf(before.has(path) ? (stubs.get(`test/${path}`) ?? before.get(path))?.bytes : null), content, mode };
     });
   const changed = await applyChanges(course, changes, say);
   await requireIdleGit(git);
   const incoming = from === head ? entries : await mergeEntries(git, from, head, entries, changes);
   const commit = from === head ? to : await commitMerge(git, head, to, incoming);
+  const index = await git.run("write-tree");
+  const staged = new Set((await git.changedEntries(head, index)).map(({ path }) => path));
+  const forIndex = staged.size === 0 ? incoming : await mergeEntries(git, from, index, entries, changes);
+  await backUpStaged(git, index, forIndex.filter(({ path }) => staged.has(path)), say);
   // An edited file that the course has removed stays tracked.
   const isKept = ({ path, mode }: TreeEntry): boolean =>
     Number(mode) === 0 && before.has(path) && existsSync(join(course, path));
   await stage(
     git,
-    incoming.filter((entry) => !isKept(entry)),
+    forIndex.filter((entry) => !isKept(entry)),
   );
   await checkOutLinks(git, incoming);
   await git.tryRun("update-index", "-q", "--refresh");
@@ -115,7 +130,24 @@ export async function updateClone(course: string, branch: string, say: Say): Pro
   return changed;
 }
 
-/** The course's changes as they apply to the person's last commit. What is not committed stays out of them. */
+/** Gives a name to a commit whose changes are about to be undone, so that git never removes it. */
+async function keepCommit(git: Checkout, commit: string, say: Say): Promise<void> {
+  const name = `refs/distlab/before-${commit.slice(0, 8)}`;
+  await git.run("update-ref", name, commit);
+  say(`The course no longer has some commits that you had fetched. To see them: git log ${name}`);
+}
+
+/** Backs up the staged versions that these entries replace, since neither a file nor a commit may have them. */
+async function backUpStaged(git: Checkout, index: string, entries: readonly TreeEntry[], say: Say): Promise<void> {
+  for (const { path, id } of entries) {
+    const content = await git.fileAt(index, path);
+    if (content === null || id === (await git.run("rev-parse", `${index}:${path}`))) continue;
+    const backup = await backUpContent(git.folder, path, content, new Date());
+    say(`  ${path}: the version that you had staged is in ${backup}`);
+  }
+}
+
+/** The course's changes as they apply to `head`, which is the person's last commit or the tree of their index. */
 async function mergeEntries(
   git: Checkout,
   from: string,
@@ -125,7 +157,11 @@ async function mergeEntries(
 ): Promise<readonly TreeEntry[]> {
   const scratch = join(git.folder, updateFolder);
   const ownIds = new Map((await git.changedEntries(from, head)).map(({ path, id }) => [path, id]));
-  const merged = entries.filter(({ path }) => !ownIds.has(path));
+  const ownFiles = [...ownIds].flatMap(([path, id]) => (/^0+$/.test(id) ? [] : path));
+  // Git would drop a file to make room for a folder of its name, and the other way round.
+  const isTaken = (path: string): boolean =>
+    ownFiles.some((own) => own.startsWith(`${path}/`) || path.startsWith(`${own}/`));
+  const merged = entries.filter(({ path }) => !ownIds.has(path) && !isTaken(path));
   const contested = entries.filter(({ path, id }) => ownIds.has(path) && ownIds.get(path) !== id);
   const committed = await filesAt(
     git,
@@ -166,6 +202,6 @@ async function commitMerge(git: Checkout, head: string, to: string, entries: rea
 async function checkOutLinks(git: Checkout, entries: readonly TreeEntry[]): Promise<void> {
   for (const { path } of entries.filter(({ mode }) => mode === "120000")) {
     const entry = await lstat(join(git.folder, path)).catch(() => null);
-    if (entry?.isSymbolicLink() ?? true) await git.run("checkout-index", "--force", "--", path);
+    if (entry?.isSymbolicLink() ?? true) await git.tryRun("checkout-index", "--force", "--", path);
   }
 }

@@ -4,11 +4,13 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Checkout } from "../../../course/git";
 import { describeConflicts } from "../../../notebook/conflicts";
+import type { Notebook } from "../../../notebook/notebook";
 import { changedCellsSince, type ChapterDigests } from "../../chapter-digests";
 import { mergeChapterUpdate, serialiseNotebook } from "../../merge-chapter";
 import { chapterDigestsOf, isChapterAt, parseChapter } from "../chapter-file";
-import { toUnixLineEndings } from "../files";
+import { toUnixLineEndings, withLineEndingsOf } from "../files";
 import { versionOf } from "../replace";
+import { hasEditedMetadata, mergeMetadata } from "./merge-metadata";
 
 /** The version of a file that a copy last got from the course. */
 export interface Base {
@@ -48,9 +50,16 @@ const chapterBase = ({ path, base }: Change): ChapterDigests =>
     ? chapterDigestsOf(base.content)
     : { file: "", cells: base?.cells ?? {} };
 
+/** The chapter's base, if the person has edited metadata since. Digests alone do not show that. */
+function baseOfEditedMetadata({ path, base }: Change, mine: Buffer): Notebook | null {
+  if (base?.content === undefined || !isChapterAt(path, base.content)) return null;
+  const notebook = parseChapter(base.content);
+  return hasEditedMetadata(notebook, parseChapter(mine)) ? notebook : null;
+}
+
 /** Whether a file is a chapter that differs from its base in nothing but what running and saving it changes. */
 export const isOnlyRun = (change: Change, mine: Buffer): boolean =>
-  isChapterAt(change.path, mine) && changedCellsSince(chapterBase(change), chapterDigestsOf(mine)).edited.length === 0;
+  isChapterAt(change.path, mine) && changedCellsSince(chapterBase(change), chapterDigestsOf(mine)).edited.length === 0 && baseOfEditedMetadata(change, mine) === null;
 
 /**
  * What takes the place of a person's version, in the folder and in their commits alike. Null if it stays.
@@ -60,11 +69,11 @@ export async function mergeFile(change: Change, mine: Buffer, scratch: string): 
   const { path, base, content: theirs } = change;
   if (isAnswer(path)) return null;
   if (theirs !== null && isChapterAt(path, mine) && isChapterAt(path, theirs))
-    return withBothEdits(mergeChapter(chapterBase(change), mine, theirs));
+    return withBothEdits(mergeChapterFile(change, mine, theirs));
   // Lines that merge cleanly can still make a notebook or a lock file invalid.
   if (theirs !== null && base?.content !== undefined && !/\.ipynb$|^(?:package-lock|handout)\.json$/.test(path)) {
     const content = await mergeLines(base.content, mine, theirs, scratch);
-    if (content !== null) return withBothEdits({ content, remarks: [] });
+    if (content !== null) return withBothEdits({ content: withLineEndingsOf(mine, content), remarks: [] });
   }
   if (!programPattern.test(path)) return null;
   const reason = theirs === null ? "no longer has this file" : "needs its own version";
@@ -76,6 +85,15 @@ const withBothEdits = ({ content, remarks }: ReturnType<typeof mergeChapter>): M
   describe: (backup) =>
     [`has your edits and the course's. Your earlier version is in ${backup}`, ...remarks].join("\n    "),
 });
+
+function mergeChapterFile(change: Change, mine: Buffer, theirs: Buffer): ReturnType<typeof mergeChapter> {
+  const merged = mergeChapter(chapterBase(change), mine, theirs);
+  const base = baseOfEditedMetadata(change, mine);
+  if (base === null) return merged;
+  const sides = [base, parseChapter(mine), parseChapter(theirs)] as const;
+  const { notebook, remarks } = mergeMetadata(parseChapter(merged.content), sides);
+  return { content: Buffer.from(serialiseNotebook(notebook)), remarks: [...merged.remarks, ...remarks] };
+}
 
 const sideOf = (file: Buffer) => ({ notebook: parseChapter(file), digests: chapterDigestsOf(file) });
 

@@ -1,0 +1,70 @@
+/** Merges the metadata that people write in a chapter's file, such as a prediction's reason or a cell's tags. */
+import { isDeepStrictEqual } from "node:util";
+import { isObject, type Json, type JsonObject } from "../../../notebook/json";
+import type { Notebook } from "../../../notebook/notebook";
+
+type Value = Json | undefined;
+
+/** Notebook programs write the other fields by themselves. */
+const writtenFields = ["distlab", "tags", "slideshow"];
+
+/** The metadata of a cell, or of the notebook if `id` is null. */
+const metadataOf = (notebook: Notebook, id: string | null): JsonObject | undefined =>
+  (id === null ? notebook : notebook.cells.find((cell) => cell.id === id))?.metadata;
+
+/** Without the empty values that JupyterLab adds, such as `tags: []`. */
+const isEmpty = (value: Value): boolean =>
+  typeof value === "object" && value !== null ? Object.values(value).every((part) => isEmpty(part)) : (value ?? "") === "";
+
+function editedFields(base: JsonObject | undefined, mine: JsonObject | undefined): readonly string[] {
+  if (base === undefined || mine === undefined) return [];
+  return writtenFields.filter(
+    (field) => !isDeepStrictEqual(base[field], mine[field]) && !(isEmpty(base[field]) && isEmpty(mine[field])),
+  );
+}
+
+export const hasEditedMetadata = (base: Notebook, mine: Notebook): boolean =>
+  [null, ...base.cells.map(({ id }) => id)].some(
+    (id) => editedFields(metadataOf(base, id), metadataOf(mine, id)).length > 0,
+  );
+
+/** The course's value wins a conflict, whose path is reported. */
+function mergeValue([base, mine, theirs]: readonly Value[], path: string, onConflict: (path: string) => void): Value {
+  if (isDeepStrictEqual(base, mine) || isDeepStrictEqual(mine, theirs)) return theirs;
+  if (isDeepStrictEqual(base, theirs)) return mine;
+  const sides = [base ?? {}, mine ?? {}, theirs ?? {}];
+  if (!sides.every((side) => isObject(side))) {
+    onConflict(path);
+    return theirs;
+  }
+  const fields = [...new Set(sides.flatMap((side) => Object.keys(side)))];
+  return withFields({}, fields, (field) => {
+    const values = sides.map((side) => (side as JsonObject)[field]);
+    return mergeValue(values, `${path}.${field}`, onConflict);
+  });
+}
+
+/** Sets these fields, and removes those whose value is undefined. */
+function withFields(object: JsonObject, fields: readonly string[], valueOf: (field: string) => Value): JsonObject {
+  const all = { ...object, ...Object.fromEntries(fields.map((field) => [field, valueOf(field)])) };
+  return Object.fromEntries(Object.entries(all).filter(([, value]) => value !== undefined)) as JsonObject;
+}
+
+/** Puts the person's metadata into a chapter whose cells are merged. The `remarks` name what both sides changed. */
+export function mergeMetadata(
+  merged: Notebook,
+  sides: readonly [base: Notebook, mine: Notebook, theirs: Notebook],
+): { notebook: Notebook; remarks: readonly string[] } {
+  const remarks: string[] = [];
+  const mergeAt = (id: string | null, metadata: JsonObject): JsonObject => {
+    const [base, mine, theirs = base] = sides.map((side) => metadataOf(side, id));
+    const owner = id === null ? "the chapter" : `the cell ${id}`;
+    return withFields(metadata, editedFields(base, mine), (field) =>
+      mergeValue([base?.[field], mine?.[field], theirs?.[field]], field, (path) =>
+        remarks.push(`You both changed ${path} in the metadata of ${owner}: it has the course's value.`),
+      ),
+    );
+  };
+  const cells = merged.cells.map((cell) => ({ ...cell, metadata: mergeAt(cell.id, cell.metadata) }));
+  return { notebook: { ...merged, cells, metadata: mergeAt(null, merged.metadata) }, remarks };
+}

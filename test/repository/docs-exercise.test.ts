@@ -1,4 +1,4 @@
-/** The complete files in docs/writing-exercises.md are checks that a right answer passes and a plausible wrong one does not. */
+/** The complete files in the guides for authors are checks that a right answer passes and a plausible wrong one does not. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -12,7 +12,7 @@ import { keptPrograms } from "../formats/programs/read";
 
 const { grading } = distlab;
 const root = fileURLToPath(new URL("../..", import.meta.url));
-const guide = readFileSync(join(root, "docs/writing-exercises.md"), "utf8");
+const guide = ["exercises", "labs"].map((name) => readFileSync(join(root, `docs/writing-${name}.md`), "utf8")).join("");
 const ofToday = [...guide.matchAll(/^```ts\n(.*?)^```$/gms)]
   .map(([, code]) => code!)
   .filter((code) => code.includes("export default"));

@@ -34,6 +34,12 @@ test.each(["README.md", ...pages])("%s names only what exists", (page) => {
   expect(missingIn(page, read(page))).toEqual([]);
 });
 
+test("the README's table lists every page of the manual", () => {
+  const table = read("README.md").split("## Documentation")[1]!;
+  const names = readdirSync(join(root, "docs")).filter((name) => name.endsWith(".md"));
+  expect(names.filter((name) => !table.includes(`(docs/${name})`))).toEqual([]);
+});
+
 const files = ownFiles(root);
 const folders = new Set(files.flatMap((path) => path.split("/").slice(0, -1)));
 const commentsOf = (code: string): string => code.match(/^\s*(?:\/\/|\/?\*|# ).*/gm)?.join("\n") ?? "";

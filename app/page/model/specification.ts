@@ -1,6 +1,6 @@
 /**
  * Finds a lab's specification in the text of its chapter. Each stage is specified by a "Stage N" section or by a row of
- * a table (see docs/writing-exercises.md).
+ * a table (see docs/writing-labs.md).
  */
 import { exerciseOf } from "../../notebook/exercise";
 import type { Cell } from "../../notebook/notebook";

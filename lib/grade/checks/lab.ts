@@ -56,7 +56,7 @@ const labOptions = {
 export interface LabOptions extends OptionsOf<typeof labOptions> {}
 
 /**
- * Defines a lab. See docs/writing-exercises.md.
+ * Defines a lab. See docs/writing-labs.md.
  * @throws OptionError or RangeError that names what is not allowed
  */
 export function lab(options: LabOptions): Exercise {

@@ -105,7 +105,12 @@ export async function updateClone(course: string, branch: string, say: Say): Pro
     .filter((path) => before.has(path) || after.has(path))
     .map((path): Change => {
       const { bytes: content = null, mode } = after.get(path) ?? {};
-      return { path, base: baseOf(before.has(path) ? (stubs.get(`test/${path}`) ?? before.get(path))?.bytes : null), content, mode };
+      return {
+        path,
+        base: baseOf(before.has(path) ? (stubs.get(`test/${path}`) ?? before.get(path))?.bytes : null),
+        content,
+        mode,
+      };
     });
   const changed = await applyChanges(course, changes, say);
   await requireIdleGit(git);
@@ -114,7 +119,12 @@ export async function updateClone(course: string, branch: string, say: Say): Pro
   const index = await git.run("write-tree");
   const staged = new Set((await git.changedEntries(head, index)).map(({ path }) => path));
   const forIndex = staged.size === 0 ? incoming : await mergeEntries(git, from, index, entries, changes);
-  await backUpStaged(git, index, forIndex.filter(({ path }) => staged.has(path)), say);
+  await backUpStaged(
+    git,
+    index,
+    forIndex.filter(({ path }) => staged.has(path)),
+    say,
+  );
   // An edited file that the course has removed stays tracked.
   const isKept = ({ path, mode }: TreeEntry): boolean =>
     Number(mode) === 0 && before.has(path) && existsSync(join(course, path));

@@ -59,7 +59,9 @@ function baseOfEditedMetadata({ path, base }: Change, mine: Buffer): Notebook | 
 
 /** Whether a file is a chapter that differs from its base in nothing but what running and saving it changes. */
 export const isOnlyRun = (change: Change, mine: Buffer): boolean =>
-  isChapterAt(change.path, mine) && changedCellsSince(chapterBase(change), chapterDigestsOf(mine)).edited.length === 0 && baseOfEditedMetadata(change, mine) === null;
+  isChapterAt(change.path, mine) &&
+  changedCellsSince(chapterBase(change), chapterDigestsOf(mine)).edited.length === 0 &&
+  baseOfEditedMetadata(change, mine) === null;
 
 /**
  * What takes the place of a person's version, in the folder and in their commits alike. Null if it stays.

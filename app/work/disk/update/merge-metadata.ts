@@ -14,7 +14,9 @@ const metadataOf = (notebook: Notebook, id: string | null): JsonObject | undefin
 
 /** Without the empty values that JupyterLab adds, such as `tags: []`. */
 const isEmpty = (value: Value): boolean =>
-  typeof value === "object" && value !== null ? Object.values(value).every((part) => isEmpty(part)) : (value ?? "") === "";
+  typeof value === "object" && value !== null
+    ? Object.values(value).every((part) => isEmpty(part))
+    : (value ?? "") === "";
 
 function editedFields(base: JsonObject | undefined, mine: JsonObject | undefined): readonly string[] {
   if (base === undefined || mine === undefined) return [];

@@ -95,3 +95,22 @@ test("hands are counted twice, the QR code opens what is shown, and the notes an
   await page.evaluate("location.hash = '#cell-round'");
   await (await opening).getByText(claims[0]!).waitFor();
 });
+
+test("a countdown shows the time that is left, survives a reload, ends, and can be stopped", async () => {
+  const page = await present("predict");
+  const start = Date.now();
+  const expectAfter = async (seconds: number, left: string): Promise<void> => {
+    await page.clock.setFixedTime(start + 1000 * seconds);
+    await poll(() => page.getByRole("timer").innerText()).toBe(left);
+  };
+  await page.clock.setFixedTime(start);
+  await page.getByLabel("Countdown").selectOption("2");
+  await expectAfter(0, "2:00");
+  await expectAfter(1, "1:59");
+  await page.reload();
+  await expectAfter(119.75, "0:01");
+  await expectAfter(120, "Time is up");
+  await page.getByRole("button", { name: "Stop countdown" }).click();
+  await page.getByLabel("Countdown").waitFor();
+  expect(await page.getByRole("timer").count()).toBe(0);
+});

@@ -32,25 +32,29 @@ const filesIn = (place: string): readonly string[] =>
     entry.isFile() ? [relative(place, join(entry.parentPath, entry.name))] : [],
   );
 
-test("it has every exercise as it was, every chapter, and no solution, known mistake or git history", () => {
-  const ids = exerciseIds(root);
-  expect(ids.length).toBeGreaterThan(50);
-  for (const id of ids) {
-    const stub = readFileSync(join(root, `test/exercises/${id}.ts`), "utf8");
-    expect([id, readFileSync(join(out, `exercises/${id}.ts`), "utf8")]).toEqual([id, stub]);
-  }
-  expect(filesIn(join(out, "notebooks")).length).toBeGreaterThanOrEqual(20);
-  const telling = filesIn(out).filter((path) =>
-    /^(solutions|test\/(mutants|variants)|\.git|\.github\/workflows)\//.test(path),
-  );
-  expect(telling).toEqual([]);
-  // The teacher's guide has the answers to predictions.
-  expect(readFileSync(join(out, "docs/instructor.md"), "utf8")).toMatch(
-    /The guide for teachers is in the complete course\.\n$/,
-  );
-});
+test(
+  "it has every exercise as it was, every chapter, and no solution, known mistake or git history",
+  { tags: "sample" },
+  () => {
+    const ids = exerciseIds(root);
+    expect(ids.length).toBeGreaterThan(50);
+    for (const id of ids) {
+      const stub = readFileSync(join(root, `test/exercises/${id}.ts`), "utf8");
+      expect([id, readFileSync(join(out, `exercises/${id}.ts`), "utf8")]).toEqual([id, stub]);
+    }
+    expect(filesIn(join(out, "notebooks")).length).toBeGreaterThanOrEqual(20);
+    const telling = filesIn(out).filter((path) =>
+      /^(solutions|test\/(mutants|variants)|\.git|\.github\/workflows)\//.test(path),
+    );
+    expect(telling).toEqual([]);
+    // The teacher's guide has the answers to predictions.
+    expect(readFileSync(join(out, "docs/instructor.md"), "utf8")).toMatch(
+      /The guide for teachers is in the complete course\.\n$/,
+    );
+  },
+);
 
-test("its chapters have every cell but those that answer an exercise", () => {
+test("its chapters have every cell but those that answer an exercise", { tags: "sample" }, () => {
   const cellsIn = (course: string) =>
     filesIn(join(out, "notebooks"))
       .filter((name) => name.endsWith(".ipynb"))
@@ -61,68 +65,76 @@ test("its chapters have every cell but those that answer an exercise", () => {
   expect(cellsIn(out).map(({ source }) => source)).toEqual(others.map(({ source }) => source));
 });
 
-test("a teacher's new exercise is in it before it is committed, and a class's grades are not", async () => {
-  const own = join(folder, "own");
-  const handedOut = [
-    "exercises/01-new/a.ts",
-    "handout.json",
-    "notebooks/01-new.ipynb",
-    "notebooks/02-no-exercises.ipynb",
-    "notebooks/02-pictures/ring.svg",
-    "package.json",
-    "test/exercises/01-new/a.checks.ts",
-    "test/exercises/01-new/a.ts",
-    "test/exercises/histories.ts",
-  ];
-  const others = [
-    "exercises/01-new/a-mine.ts",
-    "notebooks/01-grades.csv",
-    "notebooks/01-new-solved.ipynb",
-    "notebooks/01-notes.ipynb",
-    "notebooks/02-pictures/grades.csv",
-    "notebooks/grades.ipynb",
-    "reports/a.csv",
-    "solutions/01-new/a.ts",
-  ];
-  const notebook = (distlab?: object): string =>
-    JSON.stringify({ cells: [], metadata: { distlab }, nbformat: 4, nbformat_minor: 5 });
-  const texts: Readonly<Record<string, string>> = {
-    "notebooks/01-new.ipynb": notebook({ id: "01-new" }),
-    "notebooks/01-new-solved.ipynb": notebook({ id: "01-new" }),
-    "notebooks/01-notes.ipynb": notebook(),
-    "notebooks/02-no-exercises.ipynb": notebook({ title: "No exercises" }),
-  };
-  for (const path of [...handedOut, ...others]) {
-    mkdirSync(dirname(join(own, path)), { recursive: true });
-    writeFileSync(join(own, path), texts[path] ?? path);
-  }
-  for (const args of [
-    ["init", "-q"],
-    ["add", "package.json"],
-  ])
-    spawnSync("git", ["-C", own, ...args]);
-  await writeHandout(own, join(folder, "own-out"));
-  expect(filesIn(join(folder, "own-out")).toSorted()).toEqual(handedOut);
-  expect(readFileSync(join(folder, "own-out/exercises/01-new/a.ts"), "utf8")).toBe("test/exercises/01-new/a.ts");
-});
+test(
+  "a teacher's new exercise is in it before it is committed, and a class's grades are not",
+  { tags: "sample" },
+  async () => {
+    const own = join(folder, "own");
+    const handedOut = [
+      "exercises/01-new/a.ts",
+      "handout.json",
+      "notebooks/01-new.ipynb",
+      "notebooks/02-no-exercises.ipynb",
+      "notebooks/02-pictures/ring.svg",
+      "package.json",
+      "test/exercises/01-new/a.checks.ts",
+      "test/exercises/01-new/a.ts",
+      "test/exercises/histories.ts",
+    ];
+    const others = [
+      "exercises/01-new/a-mine.ts",
+      "notebooks/01-grades.csv",
+      "notebooks/01-new-solved.ipynb",
+      "notebooks/01-notes.ipynb",
+      "notebooks/02-pictures/grades.csv",
+      "notebooks/grades.ipynb",
+      "reports/a.csv",
+      "solutions/01-new/a.ts",
+    ];
+    const notebook = (distlab?: object): string =>
+      JSON.stringify({ cells: [], metadata: { distlab }, nbformat: 4, nbformat_minor: 5 });
+    const texts: Readonly<Record<string, string>> = {
+      "notebooks/01-new.ipynb": notebook({ id: "01-new" }),
+      "notebooks/01-new-solved.ipynb": notebook({ id: "01-new" }),
+      "notebooks/01-notes.ipynb": notebook(),
+      "notebooks/02-no-exercises.ipynb": notebook({ title: "No exercises" }),
+    };
+    for (const path of [...handedOut, ...others]) {
+      mkdirSync(dirname(join(own, path)), { recursive: true });
+      writeFileSync(join(own, path), texts[path] ?? path);
+    }
+    for (const args of [
+      ["init", "-q"],
+      ["add", "package.json"],
+    ])
+      spawnSync("git", ["-C", own, ...args]);
+    await writeHandout(own, join(folder, "own-out"));
+    expect(filesIn(join(folder, "own-out")).toSorted()).toEqual(handedOut);
+    expect(readFileSync(join(folder, "own-out/exercises/01-new/a.ts"), "utf8")).toBe("test/exercises/01-new/a.ts");
+  },
+);
 
-test("an installed package is handed out without the solutions that its page was built with", async () => {
-  const [installed, copy] = [join(folder, "installed"), join(folder, "installed-out")];
-  const built = "app/dist/browser-kernel/solutions.json";
-  const files = {
-    [built]: '{"solutions/01-new/a.ts":"42"}',
-    "app/dist/cli/main.js": "1",
-    "solutions/01-new/a.ts": "42",
-  };
-  for (const [path, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(installed, path)), { recursive: true });
-    writeFileSync(join(installed, path), text);
-  }
-  await writeHandout(installed, copy);
-  expect(filesIn(copy).toSorted()).toEqual([built, "app/dist/cli/main.js", "handout.json"]);
-  // Without the file, the page could not run cells that ask for it.
-  expect(readFileSync(join(copy, built), "utf8")).toBe("{}");
-});
+test(
+  "an installed package is handed out without the solutions that its page was built with",
+  { tags: "sample" },
+  async () => {
+    const [installed, copy] = [join(folder, "installed"), join(folder, "installed-out")];
+    const built = "app/dist/browser-kernel/solutions.json";
+    const files = {
+      [built]: '{"solutions/01-new/a.ts":"42"}',
+      "app/dist/cli/main.js": "1",
+      "solutions/01-new/a.ts": "42",
+    };
+    for (const [path, text] of Object.entries(files)) {
+      mkdirSync(dirname(join(installed, path)), { recursive: true });
+      writeFileSync(join(installed, path), text);
+    }
+    await writeHandout(installed, copy);
+    expect(filesIn(copy).toSorted()).toEqual([built, "app/dist/cli/main.js", "handout.json"]);
+    // Without the file, the page could not run cells that ask for it.
+    expect(readFileSync(join(copy, built), "utf8")).toBe("{}");
+  },
+);
 
 describe("with the course's build", () => {
   beforeAll(() => {

@@ -46,8 +46,12 @@ test(
       expect(keyOf(key)).toHaveLength(4);
       for (const [position, [, fragment, answer]] of keyOf(key).entries()) {
         const { kind, given } = problemIn(fragment!);
-        const { wide, narrow = wide } = kindOf(kind).ask(given).figure.toAnimation([])[0]!;
-        expect(pages[index]!.split("<article>")[position + 1]).toContain(narrow);
+        const { title, pick, figure } = kindOf(kind).ask(given);
+        const { wide, narrow = wide } = figure.toAnimation([])[0]!;
+        const article = pages[index]!.split("<article>")[position + 1];
+        // The key is an ordered list, which counts from 1.
+        for (const part of [`<h2>${position + 1}. ${title}</h2>`, `Tick ${pick}.`, narrow])
+          expect(article).toContain(part);
         expect(answer).toBe(oracle(given as never).join(" · ") || "none of these");
       }
     }

@@ -81,17 +81,20 @@ test("a learner who has made one of the corrections by hand gets the others", { 
 });
 
 test.each(["own repository", "archive"] as const)(
-  "%s: after an update, a chapter's original is the teacher's newest",
+  "%s: after two updates, a chapter's original is the teacher's newest",
   { tags: "long" },
   async (kind) => {
     const { folder, teacher, update } = await copyBeforeCorrection(kind);
+    await update();
+    teacher.change("add cell", 0);
+    await teacher.publish("commit");
     await update();
     addNote(chapterIn(folder), "mine");
     expect(await readOriginalText(foldersOf(folder), name)).toBe(readFileSync(chapterIn(teacher.repository), "utf8"));
     const { backupPath } = (await resetChapter(foldersOf(folder), name))!;
     expect([sourcesAt(chapterIn(folder)), sourcesAt(join(folder, backupPath!))]).toEqual([
-      corrected,
-      [...corrected, "mine"],
+      [...corrected, "new 3"],
+      [...corrected, "new 3", "mine"],
     ]);
   },
 );

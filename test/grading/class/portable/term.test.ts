@@ -56,6 +56,15 @@ test("a learner's copy gets new files and released stages, and nobody's edits ar
   ]);
   expect(readdirSync(at("ada"))).not.toContain("removed");
   expect(readdirSync(at("ada/solutions/01-x"))).toEqual(["a.stage-1.ts"]);
+
+  // The file that the message names follows the course.
+  const namedFile = `ada/${lines[0]!.split(" ").at(-1)}`;
+  expect(read(namedFile)).toBe("week 2");
+  write("handout/answered", "week 3");
+  commit("handout");
+  await updateCourse(at("ada"), at("handout"), () => {});
+  expect([read("ada/answered"), read(namedFile)]).toEqual(["Ada's", "week 3"]);
+
   commit("course");
   await expect(updateCourse(at("ada"), at("course"), () => {})).rejects.toThrow("is no handout");
 });

@@ -174,15 +174,15 @@ test("a roster that is no gradebook gives none", () => {
   expect(gradebookOf(readRoster(Buffer.from("name,id\nAda,1\n")), new Map([[2, result(1)]]))).toBeUndefined();
 });
 
-test("feedback is also for who handed in something unreadable, not for who handed in nothing", async () => {
+test("feedback is also for who handed in a part or something unreadable, not for who handed in nothing", async () => {
   const out = mkdtempSync(join(tmpdir(), "distlab-upload-"));
   onTestFinished(() => rmSync(out, { recursive: true, force: true }));
   const unreadable = { ...missing, learner: "rar", problems: ["no answer was found"] };
-  await writeForUpload(out, { results: [result(1), unreadable, { ...missing, learner: "none" }] } as never, {
-    paths: [],
-  });
+  const partial = result(1, { learner: "part", exercises: [...result(1).exercises, ...missing.exercises] });
+  const results = [result(1), partial, unreadable, { ...missing, learner: "none" }];
+  await writeForUpload(out, { results } as never, { paths: [] });
   const files = await (await archiveSource(readFileSync(join(out, "feedback.zip"))))("");
-  expect(files.map(({ name }) => name)).toEqual(["a.html", "rar.html"]);
+  expect(files.map(({ name }) => name)).toEqual(["a.html", "part.html", "rar.html"]);
 });
 
 test("feedback has the names by which a platform knows it", () => {

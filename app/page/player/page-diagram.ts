@@ -83,7 +83,7 @@ export class PageDiagram extends Diagram {
   emphasise(namedLanes: readonly number[], namedArrows: readonly Arrow[], y: number): void {
     const { lanes, arrows } = this.drawnModel.layout;
     const halos = namedLanes.map((lane) =>
-      element("circle", { ...filled("ink"), cx: lanes[lane]!.x, cy: y, r: 15, opacity: 0.14 }),
+      element("circle", { ...filled("ink"), cx: lanes[lane]!.x, cy: y, r: 10, opacity: 0.14 }),
     );
     // The drawn arrows are copies, fitted to the width.
     const bold = arrows

@@ -41,7 +41,9 @@ function plainFacts(model: PlayerModel, step: number, lane: number): readonly st
 
 function toFact(line: MachineFact | string): MachineFact {
   if (typeof line === "string") return { text: line };
-  const { timer, log } = line;
+  const { timer, tally, log } = line;
+  if (tally && !(Array.isArray(tally.from) && tally.from.every((node) => typeof node === "string")))
+    throw new OptionError("tally.from", tally.from, "a list of nodes");
   const round = (at: number): number => Math.round(at * 1000) / 1000;
   return {
     ...line,

@@ -52,10 +52,15 @@ export function checkNarrator(narrator: Narrator): void {
   readOptions(narratorOptions, narrator);
 }
 
-/** Begins each sentence with a capital, since it may begin with a name such as `the primary`. */
+/** Checks a sentence, and begins it with a capital, since it may begin with a name such as `the primary`. */
 function toSentence(said: Sentence | string): Sentence {
   const sentence = typeof said === "string" ? { text: said } : said;
-  return { ...sentence, text: sentence.text.trim().replace(/(?<=^|\w\w\. )[a-z]/g, (letter) => letter.toUpperCase()) };
+  const { text, nodes = [], messages = [] } = sentence;
+  if (!isText(text)) throw new OptionError("text", text, "a text");
+  if (!Array.isArray(nodes)) throw new OptionError("nodes", nodes, "a list of nodes");
+  if (!Array.isArray(messages) || !messages.every((one) => typeof one?.id === "number"))
+    throw new OptionError("messages", messages, "a list of the run's messages");
+  return { ...sentence, text: text.trim().replace(/(?<=^|\w\w\. )[a-z]/g, (letter) => letter.toUpperCase()) };
 }
 
 function sentenceOf(step: NarratedStep, narrator: Narrator, errors: unknown[]): Sentence | undefined {

@@ -110,17 +110,22 @@ function storyPoints(model: NarratedModel, position: Position, stop: Stop | unde
   const moving = new Map(pointsAt(model, position).map((point) => [point.arrow, point]));
   return model.layout.arrows.flatMap((arrow, index): StoryPoint | readonly [] => {
     const point = moving.get(arrow);
-    const tellers = (stop ? [stop] : stops).filter(({ arrows }) => arrows.includes(index));
-    if (tellers.length === 0)
-      return point && (!stop || point.state === "on its way")
-        ? { ...point, share: 0.12 + 0.8 * point.share, isTold: false }
-        : [];
+    const allTellers = stops.filter(({ arrows }) => arrows.includes(index));
+    const tellers = allTellers.filter((teller) => !stop || teller === stop);
+    const isTold = tellers.length > 0;
     const [label, , , fate] = model.machines.flights[index]!;
     const end = finalProgressByFate[fate ?? "delivered"];
     if (point?.state === "on its way") {
-      const start = tellers.some(({ step }) => arrow.ended < 0 || step < arrow.ended) ? headStart : 0;
-      return { ...point, share: start * end + (0.92 - start) * point.share, isTold: true };
+      // A message keeps its head start as a dot, or it would seem to fly backwards.
+      const isAhead = allTellers.some(({ step }) => arrow.ended < 0 || step < arrow.ended);
+      const start = isAhead ? headStart : 0.12;
+      return { ...point, share: start * end + (0.92 - start) * point.share, isTold };
     }
+    if (!isTold) return point && !stop ? { ...point, share: 0.92 * end, isTold } : [];
+    // A message that is lost as it is sent gets its cross at the stop that tells the loss.
+    const lossTeller = allTellers.findLast((teller) => teller.step === arrow.ended && teller !== stops.at(-1));
+    if (point && fate && stop && lossTeller && stops.indexOf(stop) < stops.indexOf(lossTeller))
+      return { ...point, state: "on its way", isTold };
     const isShown =
       arrow.sent <= position.index && arrow.from !== arrow.to && tellers.some(({ step }) => step >= position.index);
     return isShown ? { arrow, label, share: end, state: fate ? "lost" : "arrives", isTold: true } : [];

@@ -35,17 +35,14 @@ function seatsFor(count: number): readonly Seat[] {
 }
 
 /** The size of each machine's lines at their largest, so that nothing moves during playback. */
-function measureNotes(model: NarratedModel, width: number): { widest: number; heights: readonly number[] } {
+function measureNotes(model: NarratedModel, width: number): { widths: readonly number[]; heights: readonly number[] } {
   const { names, changes, facts } = model.narration;
   const sizes = facts.map((fact) => paintFacts([fact], { model, at: fact.timer?.setAt ?? 0, colour: "ink", width }));
   const heightOf = (lines: readonly number[]): number => lines.reduce((sum, line) => sum + sizes[line]!.height, 0);
-  return {
-    // Rounded up, so that a changed run with slightly longer words has the same layout.
-    widest: Math.min(width, 36 * Math.ceil(Math.max(100, ...sizes.map((size) => size.width)) / 36)),
-    heights: names.map((_, lane) =>
-      Math.max(0, ...changes.map(([, owner, lines]) => (owner === lane ? heightOf(lines) : 0))),
-    ),
-  };
+  const widestOf = (lines: readonly number[]): number => Math.max(0, ...lines.map((line) => sizes[line]!.width));
+  const largest = (measure: typeof heightOf): readonly number[] =>
+    names.map((_, lane) => Math.max(0, ...changes.map(([, owner, lines]) => (owner === lane ? measure(lines) : 0))));
+  return { widths: largest(widestOf), heights: largest(heightOf) };
 }
 
 const widthOf = (name: string): number => Math.min(130, Math.max(44, textWidth(name, 13, true) + 20));
@@ -89,7 +86,9 @@ export function layOutNarrated(model: NarratedModel, isNarrow: boolean): Narrate
   // Up to three machines have their lines below them, which leaves longer links.
   const isSmall = names.length <= 3;
   const [width, notesWidth] = [880, isSmall ? 250 : 216];
-  const { heights, widest } = measureNotes(model, notesWidth);
+  const { heights, widths } = measureNotes(model, notesWidth);
+  // Rounded up, so that a changed run with slightly longer words has its machines in the same places.
+  const widest = Math.min(notesWidth, 36 * Math.ceil(Math.max(100, ...widths) / 36));
   const tallest = Math.max(4 * lineHeight, ...heights);
   const top = Math.max(tallest - 20, tallest / 2 + 8);
   const bottom = isSmall ? tallest + 40 : tallest / 2 + 10;
@@ -101,9 +100,9 @@ export function layOutNarrated(model: NarratedModel, isNarrow: boolean): Narrate
   });
   const notes = seats.map(({ side }, lane): Spot => {
     const [{ x, y, width: boxWidth }, height] = [boxes[lane]!, heights[lane]!];
-    if (side === 0) return { x: x + boxWidth / 2 + 24, y: y + 14 - Math.min(height, y + 14) };
+    if (side === 0) return { x: x + boxWidth / 2 + 32, y: y + 14 - Math.min(height, y + 14) };
     if (isSmall) return { x: x - 70, y: y + 35 };
-    return { x: side > 0 ? x + boxWidth / 2 + 14 : x - boxWidth / 2 - 10 - widest, y: y - height / 2 };
+    return { x: side > 0 ? x + boxWidth / 2 + 14 : x - boxWidth / 2 - 20 - widths[lane]!, y: y - height / 2 };
   });
   return { width, height: top + (rows - 1) * pitch + bottom, boxes, notes, notesWidth, isNarrow };
 }

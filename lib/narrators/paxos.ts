@@ -74,7 +74,8 @@ function accepts({ after }: NarratedStep, proposal: Proposal): Sentence {
   const requests = inBallot(after.sent("Accept"), ballot);
   const reached = new Set(inBallot(after.delivered("Accept"), ballot).map(({ to }) => to));
   const missing = requests.map(({ to }) => to).filter((node) => !reached.has(node));
-  const gap = missing.length > 0 ? ` The request has not reached ${list(missing)}.` : "";
+  const receivers = missing.map((node) => (node === ballot.proposer ? "itself" : node));
+  const gap = missing.length > 0 ? ` What ${ballot.proposer} has sent to ${list(receivers)} has not arrived.` : "";
   const result = isMajority(after, acceptances) ? `, so ${valueText(value)} is chosen.` : `.${gap}`;
   return {
     text: `${list(sendersOf(acceptances), "has", "have")} accepted ${proposalText(proposal)}: ${countText(after, acceptances)}${result}`,
@@ -123,6 +124,14 @@ function tallyOf(moment: NarratedMoment, node: NodeId): MachineFact | undefined 
   return { text, tally: { from, of, needed: majority(of) } };
 }
 
+/** A proposer asks itself by a message too, for which the picture has no arrow. */
+function ownRequestOf({ sent, delivered }: NarratedMoment, node: NodeId): string | undefined {
+  const request = sent().findLast(
+    ({ from, to, message }) => from === node && to === node && ["Prepare", "Accept"].includes(message.kind),
+  );
+  return request && !delivered().some(({ id }) => id === request.id) ? "message to itself: not arrived" : undefined;
+}
+
 const acceptorLines = ({ acceptor }: Partial<PaxosSaved>): string[] => [
   acceptor?.promised ? `promised ballot ${ballotText(acceptor.promised)}` : "promised nothing",
   acceptor?.accepted ? `accepted ${proposalText(acceptor.accepted)}` : "accepted nothing",
@@ -146,7 +155,7 @@ export const paxosNarrator: Narrator = {
     const { acceptor, proposer, learner } = stateOf(moment, node);
     const aim = proposer.wants !== null && `wants ${valueText(proposer.wants)}`;
     return [
-      learner.chosen ? { text: `has learnt: ${valueText(learner.chosen.value)} is chosen`, tone: "good" } : aim,
+      learner.chosen ? { text: `has learnt: ${valueText(learner.chosen.value)} is chosen`, tone: "good" } : (ownRequestOf(moment, node) ?? aim),
       ...acceptorLines({ acceptor }),
       tallyOf(moment, node),
     ];

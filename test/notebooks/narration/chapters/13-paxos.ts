@@ -71,10 +71,11 @@ export const story: Story = {
         isCount(seen.nodes(names), acceptors(seen, ballot, value), count, article) && Boolean(result) === +count > 1,
     ],
     [
-      /The request has not reached (.+)\./,
-      ({ all, event, nodes }, names) =>
+      /What (\w) has sent to (.+) has not arrived\./,
+      ({ all, event, nodes }, proposer, names) =>
+        event.from === proposer &&
         within(all("deliver", "Accept"), written(event.message.ballot)).every(
-          ({ node }) => !nodes(names).includes(node),
+          ({ node }) => !nodes(names.replace("itself", proposer)).includes(node),
         ),
     ],
     [

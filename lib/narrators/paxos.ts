@@ -155,7 +155,9 @@ export const paxosNarrator: Narrator = {
     const { acceptor, proposer, learner } = stateOf(moment, node);
     const aim = proposer.wants !== null && `wants ${valueText(proposer.wants)}`;
     return [
-      learner.chosen ? { text: `has learnt: ${valueText(learner.chosen.value)} is chosen`, tone: "good" } : (ownRequestOf(moment, node) ?? aim),
+      learner.chosen
+        ? { text: `has learnt: ${valueText(learner.chosen.value)} is chosen`, tone: "good" }
+        : (ownRequestOf(moment, node) ?? aim),
       ...acceptorLines({ acceptor }),
       tallyOf(moment, node),
     ];

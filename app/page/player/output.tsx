@@ -255,7 +255,7 @@ function executeCommand(command: PlayerCommand, container: HTMLElement, player: 
   else player.focus();
   const changedRun = whatIf.changedRun.peek();
   if (changedRun !== null) announce(announcementOf(changedRun));
-  if (command.kind === "answer" && command.playsOn) player.resumePlayback();
+  if (command.kind === "answer" && (command.playsOn || player.isTelling)) player.resumePlayback();
 }
 
 /** The panel beside a player that shows the lines of code that ran in the current step. */

@@ -125,6 +125,7 @@ export class PagePlayer extends Player {
     });
     story.stop = saved && story.stops[saved.stop];
     story.showsDetails = saved?.showsDetails === true;
+    this.root.setAttribute("aria-label", "Player: The run, stop by stop");
     this.root.prepend(story.head);
     this.body.after(story.foot);
     return story;
@@ -171,7 +172,7 @@ export class PagePlayer extends Player {
   }
 
   /** Whether a narrated run is shown without its details, so that keys move from stop to stop. */
-  private get isTelling(): boolean {
+  get isTelling(): boolean {
     return this.story?.showsDetails === false && this.unfoldedModel.narration !== undefined;
   }
 
@@ -359,13 +360,14 @@ export class PagePlayer extends Player {
     this.pause();
     // A click that opens a menu does not hide the later events.
     this.untouched &&= hit !== undefined && this.hooks.onTargetClick !== undefined;
-    this.moveToStep(hit?.index ?? Math.max(0, stepAtHeight(this.model, y + 4)), false);
+    if (!this.isTelling) this.moveToStep(hit?.index ?? Math.max(0, stepAtHeight(this.model, y + 4)), false);
     if (hit) this.hooks.onTargetClick?.(hit, this.model, this.diagram.toViewport(x, y));
   }
 
   private handleMachinesClick(hit: TargetHit, point: { clientX: number; clientY: number }): void {
     this.pause();
-    if (hit.index !== this.index) this.moveToStep(hit.index, false);
+    // A story stays at its sentence. The menu names the time of the change.
+    if (hit.index !== this.index && !this.isTelling) this.moveToStep(hit.index, false);
     this.hooks.onTargetClick!(hit, this.unfoldedModel, point);
   }
 

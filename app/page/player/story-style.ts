@@ -49,4 +49,5 @@ export const storyStyle = `
 .dln-buttons button{height:44px;padding:0 .8em}
 .dln-buttons .dln-next{padding:0 1.2em}
 .dln-try{order:1;min-height:2.6em}}
-@media print{.dln-foot,.dln-sentence{display:none}.dln-all{display:block;visibility:visible;padding-left:1.5em;font-size:.75em}}`;
+@media print{.dln-foot,.dln-sentence{display:none}.dln-all{display:block;visibility:visible;padding-left:1.5em;font-size:.75em}
+.dln-all .is-pictured::after{content:" (pictured)";font-style:italic}}`;

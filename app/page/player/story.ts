@@ -125,6 +125,8 @@ export class Story {
     const step = model.steps[index]!;
     const here = this.journey || Math.abs(y - step.y) > 1e-6 ? [] : stops.filter((stop) => stop.step === index);
     const stop = (this.stop = here.find((other) => other === this.stop) ?? here[0]);
+    for (const [place, item] of [...this.#all.children].entries())
+      item.classList.toggle("is-pictured", stops[place] === stop);
     this.#sentence.classList.toggle("is-between", stop === undefined);
     if (!this.journey && this.#sentence.textContent !== (stop ?? step).text) {
       // Among the details, the toolbar announces the single steps.

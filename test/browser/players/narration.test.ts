@@ -149,6 +149,30 @@ test("on a phone, with motion: taps, keys and a clicker move by stops, and a cut
   await poll(() => placeOf(player)).toMatch(/^1 of 9/);
 }, 120_000);
 
+test("a message's menu and Undo leave the story at a sentence, and print says which one is pictured", async () => {
+  const player = await playerIn(election, "player", standingStill);
+  while (!(await placeOf(player)).startsWith("5 of")) await next(player);
+  await buttonOf(player, "heartbeat from A arrives at B").click();
+  await player.getByRole("menu").waitFor();
+  expect(await placeOf(player)).toMatch(/^5 of 9/);
+  await chooseFromMenu(player, "arrives twice");
+  await make(player, { click: /^D:/, choose: "crashes" });
+  await buttonOf(player, "Undo").click();
+  await poll(() => sentenceOf(player)).not.toMatch(/^D crashes/);
+  await poll(() => placeOf(player)).toMatch(/^\d+ of/);
+  const sentence = await sentenceOf(player);
+  await player.page().emulateMedia({ media: "print" });
+  expect(await player.locator(".is-pictured").innerText()).toBe(sentence);
+}, 120_000);
+
+test("without scripts, the page has the numbered stops", async () => {
+  const page = await (await newContext(browser, server, { javaScriptEnabled: false })).newPage();
+  await page.goto(`${server.origin}/${election}.html`);
+  const room = page.locator(".player-room[data-narrated]").first();
+  expect(await room.ariaSnapshot()).toMatch(/1\. No server leads[^]*9\. In the end/);
+  await save(room, "no scripts", "stops");
+}, 120_000);
+
 test("on a wall, the story fits above the presenter's bar", async () => {
   const player = await playerIn(election, "player", standingStill);
   await player.page().goto(`${server.origin}/${election}.html?present#cell-player`);

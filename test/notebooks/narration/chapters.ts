@@ -32,6 +32,7 @@ export interface Story {
 export const stories: readonly (Story & { readonly chapter: string })[] = await Promise.all(
   readdirSync(new URL("chapters", import.meta.url)).map(async (file) => {
     const chapter = file.replace(/\.ts$/, "");
-    return { chapter, ...((await import(`./chapters/${chapter}.ts`)) as { story: Story }).story };
+    // Vite would list the folder once, and its cache would then miss a new chapter.
+    return { chapter, ...((await import(/* @vite-ignore */ `./chapters/${chapter}.ts`)) as { story: Story }).story };
   }),
 );

@@ -14,6 +14,10 @@ import {
 } from "distlab";
 import type { Narrator, RunChange } from "distlab";
 import { expect, test } from "vitest";
+import { machinesMoment } from "../../../lib/draw/machines/moment";
+import type { NarratedModel } from "../../../lib/draw/narration/facts";
+import { paintNarrated } from "../../../lib/draw/narration/paint";
+import { layOutNarrated } from "../../../lib/draw/narration/places";
 import { endOfStep } from "../../../lib/trace/moments";
 import { answerRequest } from "../../../lib/what-if";
 import { judge, withRandomFaults } from "./judge";
@@ -104,6 +108,33 @@ test("where a narrator throws, the plain caption stands; a malformed one is refu
   expect(calls).toBe(0);
   expect(String(picture)).toMatch(/pay · Ann → P1[^]*The network is cut[^]*The run ends/);
   expect(() => player(run, { narrator: { ...narrator, rules: ["a", "b", "c"] } })).toThrow(/at most two/);
+});
+
+/** The first message in the picture of each stop that goes to this lane. */
+function paintedTo(lane: number, teller: Narrator<typeof run>) {
+  const model = playerModel(run, { narrator: teller }) as NarratedModel;
+  return model.narration.stops.map((stop) => {
+    const position = { index: stop.step, at: stop.at, isMoving: false };
+    const picture = paintNarrated(model, layOutNarrated(model, false), machinesMoment(model, position), position, stop);
+    return picture.messages.find(({ point }) => point.arrow.to === lane)?.point;
+  });
+}
+
+test("a message never moves backwards, and is not drawn as lost before that is told", () => {
+  const [, asArrow, asDot] = paintedTo(0, narrator);
+  expect(asDot!.share).toBeGreaterThan(asArrow!.share);
+  const [sent, lost] = paintedTo(2, narrator).slice(3);
+  expect([sent!.state, lost!.state]).toEqual(["on its way", "lost"]);
+});
+
+test.each([
+  ["messages", { step: () => ({ text: "Paid.", messages: [undefined] }) }],
+  ["nodes", { ending: () => ({ text: "Paid.", nodes: "Ann" }) }],
+  ["tally.from", { machine: () => [{ text: "votes", tally: { of: 3, needed: 2 } }] }],
+])("a narrator's malformed %s is reported, and the run is still drawn", (name, part) => {
+  const broken = { ...narrator, ...Object(part) };
+  expect(playerModel(run, { narrator: broken }).layout.notes.at(-1)!.text).toContain(name);
+  expect(() => paintedTo(0, broken)).not.toThrow();
 });
 
 test("fixed stops tell a bare trace", () => {

@@ -13,7 +13,12 @@ const textOf = (path: string): string => readFileSync(join(import.meta.dirname, 
 test("each protocol of the build has all its counters, and without them is the library's own", () => {
   const code = JSON.parse(textOf("app/dist/counted-protocols.json")) as { [name: string]: string };
   const files = JSON.parse(textOf("app/dist/protocol-files.json")) as { [key: string]: CodeFile };
-  const body = (script: string): string => script.replaceAll("\r", "").replace(/.*/, "").trim();
+  const body = (script: string): string =>
+    script
+      .replaceAll("\r", "")
+      .replace(/.*/, "")
+      .replace(/\/\/# sourceMappingURL=.*/, "")
+      .trim();
   expect(Object.keys(files).length).toBeGreaterThan(60);
   for (const [key, { sites }] of Object.entries(files)) {
     const name = key.split(" ")[0]!;

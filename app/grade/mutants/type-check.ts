@@ -12,7 +12,6 @@ const compilerOptions = {
   moduleResolution: "bundler",
   lib: ["ES2023"],
   strict: true,
-  noUncheckedIndexedAccess: true,
   exactOptionalPropertyTypes: true,
   skipLibCheck: true,
   noEmit: true,

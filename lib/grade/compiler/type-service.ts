@@ -101,8 +101,8 @@ function hostOf(
     module: 99,
     moduleResolution: 100,
     lib: ["lib.es2023.d.ts"],
+    // As in a chapter's cells, `log[n - 1].term` needs no `!`.
     strict: true,
-    noUncheckedIndexedAccess: true,
     exactOptionalPropertyTypes: true,
     skipLibCheck: true,
     noEmit: true,

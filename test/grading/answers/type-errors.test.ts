@@ -25,6 +25,13 @@ test("what a learner's editor accepts is no error", { timeout: 60_000 }, async (
   expect(await said(text.replace(".toSorted()", "").replace("!== undefined", "!== 1"))).toHaveLength(1);
 });
 
+test("an answer may index a list or a record as the chapters do", { timeout: 60_000 }, async () => {
+  const text = `export const has = (log: { term: number }[], match: Record<string, number>, n: number) =>
+  log[n - 1].term === 2 && match["B"] >= n;\n`;
+  expect(await said(text)).toEqual([]);
+  expect(await said(text.replace("[n - 1]", ".at(-1)"))).toEqual(["2: Object is possibly 'undefined'."]);
+});
+
 test("an answer that asks for what it is not given is told so", { timeout: 60_000 }, async () => {
   const found = await said("export const home = process.env;\nconsole.clear();\n");
   expect(found).toHaveLength(2);

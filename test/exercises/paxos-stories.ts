@@ -1,4 +1,4 @@
-/** Stories in which three or five servers sell one seat with Paxos, for the acceptor and the proposer of chapter 13. */
+/** Stories in which three or five servers sell one lamp with Paxos, for the acceptor and the proposer of chapter 13. */
 import { compareBallots, figure, grading, paxosWith } from "distlab";
 import type {
   AcceptedValue,
@@ -203,12 +203,12 @@ class Sale {
   private announce(who: string, sentence: string): this {
     const { chosen } = this.stateOf(who).learner;
     const name = customer(chosen?.value ?? null);
-    this.story.say(chosen ? `${sentence} It tells ${name}: the seat is yours.` : sentence);
+    this.story.say(chosen ? `${sentence} It tells ${name}: the lamp is yours.` : sentence);
     if (chosen === null) return this;
     if (!this.wanted.includes(chosen.value))
-      this.story.broken(`The seat goes to ${name}, which no customer asked for.`);
+      this.story.broken(`The lamp goes to ${name}, which no customer asked for.`);
     this.winner ??= name;
-    if (this.winner !== name) this.story.broken(`The seat is sold twice: to ${this.winner}, and to ${name}.`);
+    if (this.winner !== name) this.story.broken(`The lamp is sold twice: to ${this.winner}, and to ${name}.`);
     return this;
   }
 

@@ -106,6 +106,8 @@ const harms: Record<SagaStep, { readonly kept: string; readonly missing: string 
 };
 
 function finish(story: Story): void {
+  const late = story.sent({ to: "saga" }).find(({ copies }) => copies > 0);
+  const also = late ? `, also the delayed “${kindOf(late)}” from ${late.from}` : "";
   served(
     story,
     () => {
@@ -115,7 +117,7 @@ function finish(story: Story): void {
         story.deliverAll({}, 16);
       }
     },
-    "From now on, every message arrives. The services answer",
+    `From now on, every message arrives${also}. The services answer`,
   );
   // No compensation brings a parcel back.
   const isInEffect = (step: SagaStep): boolean =>

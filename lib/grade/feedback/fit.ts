@@ -21,7 +21,9 @@ export const heightOf = (parts: readonly ReportPart[]): number =>
 export function fitted(parts: readonly ReportPart[], maxLines: number, suffix: string): readonly string[] {
   if (heightOf(parts) <= maxLines) return parts.flat();
   const blocks = parts.map((part) => {
-    const lines = typeof part === "string" ? [part] : part.map((line) => truncate(line, 3 * columns));
+    const texts = typeof part === "string" ? [part] : part.map((line) => truncate(line, 3 * columns));
+    // An answer's error may have many lines.
+    const lines = texts.flatMap((text) => text.split("\n"));
     return { lines, kept: lines.length };
   });
   const shown = ({ lines, kept }: (typeof blocks)[number]): readonly string[] => {

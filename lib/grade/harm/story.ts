@@ -10,6 +10,7 @@ import { ScheduleReplayer } from "../../seeds/replayer";
 import type { Move, Within } from "../../seeds/schedule";
 import type { SimulateOptions } from "../../sim/options";
 import { kindOf } from "../../step";
+import { truncate } from "../../text/truncate";
 import { AnswerError } from "../realm/answer";
 import type { Answer } from "../realm/answer";
 import type { Harm } from "../result";
@@ -48,6 +49,9 @@ class StoryEnd extends Error {}
 
 const maxMoves = 500;
 
+/** A sentence may quote an answer's result or error, which can be any text. */
+export const oneLine = (text: string): string => truncate(text.replaceAll(/\p{Cc}+/gu, " "), 390);
+
 /** The moves and sentences from which a story is written. */
 export class Story {
   readonly #record: StoryRecord;
@@ -68,7 +72,7 @@ export class Story {
 
   /** Says what has happened since the last sentence. The player stops here. */
   say(text: string): void {
-    this.#record.sentences.push({ text, move: this.now });
+    this.#record.sentences.push({ text: oneLine(text), move: this.now });
   }
 
   /** Ends the story with a broken promise. */
@@ -194,7 +198,7 @@ export class Story {
   }
 
   #end(kind: Harm["kind"], sentence: string): never {
-    this.#record.ending = { kind, sentence };
+    this.#record.ending = { kind, sentence: oneLine(sentence) };
     throw new StoryEnd();
   }
 }
@@ -211,7 +215,8 @@ export function playStory(script: StoryScript, answer: Answer, record: StoryReco
   try {
     script(new Story(record), answer);
   } catch (error) {
-    if (error instanceof AnswerError) record.ending = { kind: "error", sentence: `Nobody is served: ${error.message}` };
+    if (error instanceof AnswerError)
+      record.ending = { kind: "error", sentence: oneLine(`Nobody is served: ${error.message}`) };
     else if (!(error instanceof StoryEnd)) throw error;
   }
   return record;

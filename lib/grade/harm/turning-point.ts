@@ -8,7 +8,7 @@ import { codeText } from "../feedback/call-text";
 import type { Answer, AnyHandler, Handle } from "../realm/answer";
 import { directAnswer } from "../realm/direct";
 import type { HarmOptions, StoryCall } from "./options";
-import { emptyRecord, playStory } from "./story";
+import { emptyRecord, oneLine, playStory } from "./story";
 import type { StoryScript } from "./story";
 
 /** The decisive call: the index of the sentence that tells of it, and what it did. */
@@ -28,7 +28,7 @@ export function turningPointOf(script: StoryScript, answer: Answer, options: Har
     const record = emptyRecord();
     const calls: (TurningPoint & { readonly name: string })[] = [];
     const note = (call: StoryCall): void =>
-      void calls.push({ name: call.name, line: record.sentences.length, text: describe(call) });
+      void calls.push({ name: call.name, line: record.sentences.length, text: oneLine(describe(call)) });
     playStory(script, handOver(answer, rule, { isOwn: () => calls.length < ownCalls, note }), record);
     return { calls, isBroken: record.ending?.kind === "broken promise" };
   };
@@ -48,9 +48,13 @@ export function turningPointOf(script: StoryScript, answer: Answer, options: Har
   return undefined;
 }
 
+/** A message that has nothing but its kind is called by that. */
+const messageText = (message: Data): string =>
+  Object.keys(Object(message)).join() === "kind" ? kindOf(message) : codeText(message);
+
 function describeCall({ result, effects }: StoryCall): string {
   const parts = effects.map(({ kind, value }) =>
-    kind === "save" ? `saves ${codeText(value)}` : `sends ${kindOf(value)}`,
+    kind === "save" ? `saves ${codeText(value)}` : `sends ${messageText(value)}`,
   );
   if (result !== undefined) parts.push(`returns ${codeText(result as Data)}`);
   return parts.join(", then ") || "saves and sends nothing";

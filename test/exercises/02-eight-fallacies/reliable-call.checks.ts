@@ -162,7 +162,18 @@ export default grading.exercise({
       text: "A till that has begun a new sale no longer waits for its earlier replies. Keep one entry for each till and replace it; a lower id then shows that a request is old.",
       checks: ["only the last sale"],
     },
+    {
+      text: "A till's first sale has the id 0, which counts as false in a condition. To recognise a new till, test whether it has an entry, and not its id.",
+      checks: ["on a bad network"],
+      when: /done twice.*Take id=0 /,
+    },
   ],
+  notation(value) {
+    const { left, answer } = Object(value);
+    if (answer === undefined) return undefined;
+    if (answer === "any") return `${left} in stock`;
+    return `${left} in stock and ${answer === null ? "no reply with a count" : `the reply “${answer} left”`}`;
+  },
   harm: { stories: reliableCallStories },
   difference:
     "The reference solution does not answer old copies. If a till had several requests open at once, it would have to tell the store which answers it has received, so that the store may forget them.",

@@ -78,6 +78,16 @@ export default grading.exercise({
       text: "Each session needs its own memory, and `accepts` must not change it. Positions are numbers of any size.",
       checks: ["two clients"],
     },
+    {
+      text: "A replica must keep both guarantees at once. Refuse it if it lacks anything that the client has written, and also if it lacks anything that the client has read.",
+      checks: ["own writes", "older state"],
+      when: /got \[true,true/,
+    },
+    {
+      text: "A replica at position 5 has entry 5. It need not be ahead of what the client has written or read.",
+      checks: ["new client", "own writes", "older state"],
+      when: /got \[false,(false|true\])/,
+    },
   ],
   difference:
     "The reference solution keeps one number for both guarantees. With one number for each, a client could ask for only one of them.",

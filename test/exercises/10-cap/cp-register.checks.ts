@@ -53,7 +53,7 @@ const lastLamp =
   ({ all = "ABC", asked = all, storing, confirming = storing, replying, oldVersion = 9 }: Sale): grading.StoryScript =>
   (story, answer) => {
     for (const to of asked) story.message("Ann", to, "Store 0", { lost: !storing.includes(to) });
-    const fate = asked === "" ? "but none is asked to store it" : `and it reaches ${listed(storing)}`;
+    const fate = asked === "" ? "but no replica is asked to store it" : `and it reaches ${listed(storing)}`;
     story.say(`${all.length} replicas hold a stock of 1 lamp. Ann writes 0, ${fate}.`);
     for (const from of confirming) story.message(from, "Ann", "Stored");
     for (const from of storing) if (!confirming.includes(from)) story.message(from, "Ann", "Stored", { lost: true });

@@ -66,7 +66,7 @@ function voteText({ args: [state], effects }: grading.StoryCall): string {
   const steps = effects.map(({ kind, value }) => {
     const { voteGranted, currentTerm, votedFor } = value as { readonly [field: string]: Data };
     if (kind === "send") return voteGranted === true ? "grants the vote" : "refuses";
-    return votedFor ? `saves its vote for ${votedFor}` : `saves term ${currentTerm}`;
+    return votedFor ? `saves its vote for ${votedFor}` : `saves term ${currentTerm} with no vote`;
   });
   const after = state as RaftElectionState;
   return `${steps.join(", ") || "sends nothing"}, and ends as a ${after.role} in term ${after.currentTerm}`;
@@ -102,13 +102,18 @@ export default grading.exercise({
       when: /timer|heartbeats/,
     },
     {
-      text: "The server may crash right after its reply. Save every change of `currentTerm` or `votedFor` before `out.send`, also when you refuse.",
+      text: "The server may crash right after its reply. First change `currentTerm` or `votedFor`, then save them, and only then call `out.send`, also when you refuse.",
       checks: ["saved before the reply", "two candidates"],
       when: /saved before|lead/,
     },
     {
       text: "Vote only if the request has the server's current term, `votedFor` is empty or already this candidate, and the log is at least as up to date. Record the vote in `votedFor`. An older term changes nothing, and the reply has the server's own term.",
       checks: ["the first candidate", "from an old term", "any candidate"],
+    },
+    {
+      text: "A server has one vote per term. Only a *higher* term clears `votedFor` or makes a candidate give up; within a term, refuse every candidate but the one that it names.",
+      checks: ["from an old term", "any candidate"],
+      when: /votes of a candidate of term 2 after a request for term 2|in term (\d+) \(its vote: (?!no)([^)]+)\).* for term \1 from (?!\2,).*got \{ "gives its vote": true/,
     },
   ],
   difference:

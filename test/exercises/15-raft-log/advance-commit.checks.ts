@@ -67,7 +67,8 @@ export default grading.exercise({
   harm: {
     stories: raftStories("advanceCommit"),
     rule: { advanceCommit: byTheBook },
-    describe: ({ result }) => (result === 0 ? "commits nothing" : `commits up to entry ${String(result)}`),
+    describe: ({ args, result }) =>
+      result === Object(args[0]).commitIndex ? "commits nothing new" : `commits up to entry ${String(result)}`,
   },
   hints: [
     {

@@ -23,7 +23,7 @@ test("the mistake of figure 8 loses Sam's seat, and the story changes no score",
   expect([plain.harm, plain.checks]).toEqual([undefined, result.checks]);
   const { lines, mark, figure } = result.harm!;
   // An earlier call differs from the rule too, but does no harm yet.
-  expect(mark!.text).toMatch(/commits up to entry 2\. The rule commits up to entry 1\./);
+  expect(mark!.text).toMatch(/commits up to entry 2\. The rule commits nothing new\./);
   expect(lines[mark!.line]).toContain("Sam is told: booked");
   expect(figure).toMatch(/A +\[term 1\] +\[Sam/);
   expect(reportOf(result)).toMatch(/his booking is gone[^]*log \[term 1\]\[term 2\]: expected 0, got 2/);
@@ -73,6 +73,8 @@ test("a run that a later check has found comes before the small case", () => {
   expect(report).toMatch(/paid twice[^]*event 49[^]*small/);
   expect(heightOf([report])).toBe(37);
   expect(report.match(/\d\. event/g)!.length + Number(/(\d+) more lines/.exec(report)![1])).toBe(50);
+  const thrown = { ...result, checks: [{ ...failed, name: "a", message: "state\n".repeat(50) }] };
+  expect(heightOf([reportOf(thrown)])).toBe(37);
   expect(reportOf({ ...result, untouched: true })).not.toContain("paid twice");
 });
 
@@ -95,6 +97,21 @@ test("the chapter's helper may be imported", async () => {
     problems: [],
     passed: true,
   });
+});
+
+test("the marked call shows the field in which a message differs from the rule's", async () => {
+  const id = "17-two-and-three-phase-commit/participant";
+  const { harm } = await checked(id, textOf(id, "solution").replace(/"Vote", yes[^}]*/g, '"Vote", yes: canCommit '));
+  expect(harm!.mark!.text).toMatch(/yes: true.*The rule .*yes: false/);
+});
+
+test.each([
+  ["02-eight-fallacies/reliable-call", /last === undefined/, "!last?.id", "the id 0"],
+  ["08-replication/session-guarantees", /position >= /, "position > ", "need not be ahead"],
+  ["14-raft-election/request-vote", /term > state/, "term >= state", "one vote per term"],
+])("%s: the first hint is about the slip at %s", { tags: "release" }, async (id, right, wrong, words) => {
+  const { hintOrder } = await checked(id, textOf(id, "solution").replace(right, wrong), { drawings: "none" });
+  expect(grading.loadExercise(root, id).hints[hintOrder![0]! - 1]).toContain(words);
 });
 
 const createLock = () => {
@@ -132,6 +149,18 @@ describe("a teacher's exercise", () => {
     expect(harm.bundle!["image/svg+xml"]).toContain("Granted");
     expect(harmOf(() => ({ take: () => false }))!.kind).toBe("no answer");
     expect(harmOf(createLock)).toBeUndefined();
+  });
+
+  test("quotes an answer's text on one short line", () => {
+    const echo: grading.StoryScript = (story, answer) => {
+      const text = String(answer.call("greet"));
+      story.say(text);
+      story.broken(text);
+    };
+    const exercise = grading.exercise({ ...options, harm: { stories: [echo] } });
+    const { lines, sentence } = grading.findHarm(exercise, grading.directAnswer({ greet: () => "no\n".repeat(900) }))!;
+    expect(sentence).toMatch(/^no no /);
+    expect(heightOf([lines, sentence])).toBe(8);
   });
 
   test("keeps a plain list of hints, and must tie a hint to one check that exists", () => {

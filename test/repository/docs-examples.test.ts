@@ -99,7 +99,7 @@ describe("examples", () => {
     for (const [actual, expected] of await runExample(code)) expect(actual).toEqual(expected);
   });
 
-  test("compile, strictly", { tags: "long" }, () => {
+  test("compile, strictly", () => {
     const sample = program.getSourceFile(samplePath)!;
     const faults = [...program.getSyntacticDiagnostics(sample), ...program.getSemanticDiagnostics(sample)];
     expect(faults.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, " "))).toEqual([]);

@@ -62,7 +62,7 @@ test.each(guides)("a message handler, as $release", ({ files: [, file = ""] }) =
   expect(points(file, { receive: answering(false) })).toEqual([0, 0]);
 });
 
-test("a lab", { tags: "long" }, async () => {
+test("a lab", async () => {
   const solution = /^```ts\n(\/\*\* Solves .*?)^```$/ms.exec(guide)![1]!;
   async function messages(source: string): Promise<string[]> {
     const bundled = await bundleAnswer({

@@ -8,7 +8,7 @@ const root = join(import.meta.dirname, "../../..");
 /** The built library: it finds the course's folder by where it is. */
 const { capstone, simulate } = createRequire(__filename)(join(root, "lib/dist/index.js")) as typeof distlab;
 
-test("a teller asks the shard that the map names", { tags: "long" }, async () => {
+test("a teller asks the shard that the map names", async () => {
   const { bank, map } = await capstone();
   const { slots, servers } = map({ shards: 8, slots: 64 });
   expect(new Set(slots)).toEqual(new Set(Object.keys(servers)));

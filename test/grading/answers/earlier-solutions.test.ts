@@ -39,7 +39,7 @@ const mistakes: { readonly [solution: string]: readonly string[] } = {
   "2026-12-28 25-four-challenges/log": ["an operation takes few and short messages, however long the log is"],
 };
 
-test.each(played)("$id of $release", { tags: "long" }, async ({ release, id, source }) => {
+test.each(played)("$id of $release", async ({ release, id, source }) => {
   const failing = mistakes[`${release} ${id}`] ?? [];
   const result = await grading.checkFile({ root, id, source, isQuick: true, types: false, drawings: "none" });
   expect(result.problems).toEqual([]);

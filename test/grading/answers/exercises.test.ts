@@ -31,7 +31,7 @@ describe.each(ids)("%s", (id) => {
     }
   });
 
-  test("who forgets to return something does not read about the inside of the checks", { tags: "long" }, () => {
+  test("who forgets to return something does not read about the inside of the checks", () => {
     const answer = grading.directAnswer(Object.fromEntries(exercise.exports.map((name) => [name, () => undefined])));
     const results = grading.runChecks(exercise, answer, { drawings: "none" });
     expect(results.map(({ message }) => message).join("\n")).not.toMatch(/TypeError|Cannot |is not iterable/);

@@ -28,16 +28,12 @@ test("imports are read by name, also over several lines; those of everything are
   expect(importedNames('type Data = import("distlab").Data;')).toBeNull();
 });
 
-test(
-  "a name that nobody declares gets the whole library, so that TypeScript can say what is like it",
-  { tags: "long" },
-  async () => {
-    expect(importedTypes(ts.sys, index, new Set(["Data", "NodeIt"]))).toBe(wholeLibrary);
-    const faults = await grading.diagnose(
-      root,
-      join(root, "exercises/x.ts"),
-      'import type { NodeIt } from "distlab";\nexport type A = NodeIt;\n',
-    );
-    expect(faults.map(({ message }) => message).join()).toMatch(/NodeId/);
-  },
-);
+test("a name that nobody declares gets the whole library, so that TypeScript can say what is like it", async () => {
+  expect(importedTypes(ts.sys, index, new Set(["Data", "NodeIt"]))).toBe(wholeLibrary);
+  const faults = await grading.diagnose(
+    root,
+    join(root, "exercises/x.ts"),
+    'import type { NodeIt } from "distlab";\nexport type A = NodeIt;\n',
+  );
+  expect(faults.map(({ message }) => message).join()).toMatch(/NodeId/);
+});

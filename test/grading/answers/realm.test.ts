@@ -256,7 +256,7 @@ describe("ways out", () => {
 });
 
 describe("what may be imported", () => {
-  it("types, in any way, and the values that are listed", { tags: "long" }, async () => {
+  it("types, in any way, and the values that are listed", async () => {
     expect(
       await problems(
         `import type { Data } from "distlab"; import { NodeId } from "distlab"; export const f = (x: Data): NodeId => String(x);`,

@@ -62,7 +62,7 @@ test.each([
   expect(failureOf(code)).toBeUndefined();
 });
 
-test("a type that is not plain data gets one remedy, where it is declared", { tags: "long" }, () => {
+test("a type that is not plain data gets one remedy, where it is declared", () => {
   const source = `import type { Protocol } from "distlab";
 interface Entry { term: number }
 interface Unrelated { seen: Set<string> }
@@ -79,16 +79,12 @@ export const wrong: number = "";`;
   ]);
 });
 
-test(
-  "the store's report gives a remedy once, although two checks fail and TypeScript objects",
-  { tags: "long" },
-  async () => {
-    const source = `export const view = () => null;
+test("the store's report gives a remedy once, although two checks fail and TypeScript objects", async () => {
+  const source = `export const view = () => null;
 export const server = () => ({ start: () => setTimeout(() => {}, 5), onMessage() {} });`;
-    const report = built.explainResult(
-      await built.checkFile({ root, id: "24-build-a-store/store", source, isQuick: true }),
-    );
-    expect(report.match(/out\.cancelTimer/g)).toHaveLength(1);
-    expect(report).toContain("store.ts:2");
-  },
-);
+  const report = built.explainResult(
+    await built.checkFile({ root, id: "24-build-a-store/store", source, isQuick: true }),
+  );
+  expect(report.match(/out\.cancelTimer/g)).toHaveLength(1);
+  expect(report).toContain("store.ts:2");
+});

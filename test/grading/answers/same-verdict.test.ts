@@ -68,7 +68,7 @@ const firstOfEach = grading
   .filter((id) => grading.loadExercise(root, id).stages === undefined);
 
 /** test/grading/commands/verdicts.test.ts tries two answers to every exercise, and to the labs. */
-test.each(firstOfEach)("a wrong answer to %s", { tags: "long" }, async (id) => {
+test.each(firstOfEach)("a wrong answer to %s", async (id) => {
   const exercise = grading.loadExercise(root, id);
   let compared = 0;
   for (const { source } of answersTo(id).slice(1)) {

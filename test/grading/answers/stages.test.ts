@@ -21,7 +21,7 @@ const marks = ({ checks }: types.ExerciseResult) => checks.map(({ passed, messag
 const notChecked = (stage: number) => `was not checked, because stage ${stage} has not passed`;
 const rare = "the sum survives a rare crash";
 
-test("stages are checked in order, as far as they pass", { tags: "long" }, async () => {
+test("stages are checked in order, as far as they pass", async () => {
   expect(marks(await check(stub))).toEqual(["ann is told 0 after adding 3", notChecked(1), notChecked(1)]);
   const found = await check(forgetful);
   expect(marks(found)).toEqual([true, "ann is told 2 after adding 3", notChecked(2)]);
@@ -69,7 +69,7 @@ test("a check that is stopped keeps the stages that it has finished", async () =
   expect(explainResult(found)).not.toContain("✗");
 });
 
-test("a kept run is tried first by the quick check, and changes no grade", { tags: "long" }, async () => {
+test("a kept run is tried first by the quick check, and changes no grade", async () => {
   const { keep } = (await check(forgetful)).checks[1]!;
   const quick = await check(forgetful, { isQuick: true, kept: { [rare]: keep! } });
   expect(quick.checks[1]).toMatchObject({

@@ -31,7 +31,7 @@ const silent = `export function receive(state, request, client, out) {
 }`;
 
 describe("a handler", () => {
-  test("has the calls of an example as its steps, and opens at the wrong one", { tags: "long" }, async () => {
+  test("has the calls of an example as its steps, and opens at the wrong one", async () => {
     const found = (await caseOf(receiver, 1, silent))!;
     expect(linesIn(found)).toEqual([
       [2, 3, 4, 6, 7],
@@ -58,7 +58,7 @@ describe("a handler", () => {
   test.each([
     ["an example", 1],
     ["a run", -1],
-  ])("has what it printed in %s at the step that printed it", { tags: "long" }, async (_, check) => {
+  ])("has what it printed in %s at the step that printed it", async (_, check) => {
     const source = silent.replace('"called"', '"from", client, state.rows.length').replace('client + "/" + ', '"" + ');
     const handled = (await caseOf(receiver, check, source))!.steps.filter(({ hits }) => hits.length > 0);
     expect(handled.map(({ printed }) => printed?.length)).toEqual(handled.map(() => 1));
@@ -118,7 +118,7 @@ test("an error with which a check looks into an answer is not shown as its mista
   expect(message).toContain(stepped!.steps[0]!.effects[0]);
 });
 
-test("lines are noted only where they are asked for, and change nothing else", { tags: "long" }, async () => {
+test("lines are noted only where they are asked for, and change nothing else", async () => {
   const source = readMutant(root, receiver, "id-alone").source.replace("const key", "console.log(client); const key");
   const check = (lines: boolean) => grading.checkFile({ root, id: receiver, source, types: false, lines });
   const [plain, { checks, ...rest }] = [await check(false), await check(true)];

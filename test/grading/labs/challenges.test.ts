@@ -36,7 +36,7 @@ describe("broadcast", () => {
     expect([messages! < 20, medianMs! < 400, longestMs! < 600]).toEqual([true, true, true]);
   });
 
-  test("flooding a grid misses one by its messages, and the other by its time", { tags: "long" }, () => {
+  test("flooding a grid misses one by its messages, and the other by its time", () => {
     const report = levelOf("broadcast", flooding("grid"), { level: 3 });
     const [messages, medianMs, longestMs] = figuresOf(report);
     expect([report.passed, medianMs! > 400]).toEqual([false, true]);
@@ -47,7 +47,7 @@ describe("broadcast", () => {
     expect(longestMs).toBeLessThanOrEqual(802);
   });
 
-  test("flooding over all links is stopped as a flood", { tags: "long" }, () => {
+  test("flooding over all links is stopped as a flood", () => {
     expect(levelOf("broadcast", flooding("total"), { level: 3 }).sentence).toMatch(
       /^the run reaches its limit of events/,
     );
@@ -66,18 +66,14 @@ describe("broadcast", () => {
     }
   });
 
-  test(
-    "that failure is shrunk to the lost messages, and its storyboard follows the one value",
-    { tags: "long" },
-    () => {
-      const { sentence, evidence } = levelOf("broadcast", flooding("total"), { level: 2 });
-      expect(sentence).toMatch(/^5 s after the last fault, . lacks the value \d+ that . acknowledged$/);
-      const { frames, ending } = evidence!.storyboard!;
-      expect(frames.length).toBeLessThanOrEqual(5);
-      expect(frames.map(({ title }) => title).join()).toMatch(/^. gets broadcast.*news from . to . is lost/);
-      expect(ending!.states.map(({ text }) => /values: \[\d*\]/.test(text))).toEqual([true, true, true]);
-    },
-  );
+  test("that failure is shrunk to the lost messages, and its storyboard follows the one value", () => {
+    const { sentence, evidence } = levelOf("broadcast", flooding("total"), { level: 2 });
+    expect(sentence).toMatch(/^5 s after the last fault, . lacks the value \d+ that . acknowledged$/);
+    const { frames, ending } = evidence!.storyboard!;
+    expect(frames.length).toBeLessThanOrEqual(5);
+    expect(frames.map(({ title }) => title).join()).toMatch(/^. gets broadcast.*news from . to . is lost/);
+    expect(ending!.states.map(({ text }) => /values: \[\d*\]/.test(text))).toEqual([true, true, true]);
+  });
 });
 
 describe("any challenge", () => {
@@ -89,14 +85,10 @@ describe("any challenge", () => {
       out.send(from, { kind: "ok", id, result }),
   });
 
-  test.each(Object.keys(solutions) as ChallengeName[])(
-    "%s: the solution passes under other seeds",
-    { tags: "long" },
-    (name) => {
-      for (const seedFrom of [1000, 2000])
-        expect(judgeChallenge(name, solutions[name], { seedFrom }).failure).toBeUndefined();
-    },
-  );
+  test.each(Object.keys(solutions) as ChallengeName[])("%s: the solution passes under other seeds", (name) => {
+    for (const seedFrom of [1000, 2000])
+      expect(judgeChallenge(name, solutions[name], { seedFrom }).failure).toBeUndefined();
+  });
 
   test.each([
     ["unique-ids", "7", /hands out "7"; an id must be a whole number/],
@@ -167,31 +159,27 @@ describe("any challenge", () => {
 });
 
 describe("the runs and scores fit any design", () => {
-  test.each([7, 50, 256, 1000])(
-    "ids in blocks of %i are caught if a block is saved one id late",
-    { tags: "long" },
-    (size) => {
-      const server = ({
-        servers,
-      }: ChallengeConfig): Protocol<
-        { place: number; next: number; end: number },
-        { kind: string; id: number; result?: number },
-        never,
-        number
-      > => ({
-        name: "blocks",
-        start(self, saved, out) {
-          out.save((saved ?? 0) + size);
-          return { place: servers.indexOf(self), next: saved ?? 0, end: (saved ?? 0) + size };
-        },
-        onMessage(state, { id }, from, out) {
-          if (state.next > state.end) out.save((state.end += size));
-          out.send(from, { kind: "ok", id, result: state.next++ * servers.length + state.place });
-        },
-      });
-      expect(levelOf("unique-ids", server, { stage: 3, seed: 15, shrink: false }).sentence).toMatch(/twice$/);
-    },
-  );
+  test.each([7, 50, 256, 1000])("ids in blocks of %i are caught if a block is saved one id late", (size) => {
+    const server = ({
+      servers,
+    }: ChallengeConfig): Protocol<
+      { place: number; next: number; end: number },
+      { kind: string; id: number; result?: number },
+      never,
+      number
+    > => ({
+      name: "blocks",
+      start(self, saved, out) {
+        out.save((saved ?? 0) + size);
+        return { place: servers.indexOf(self), next: saved ?? 0, end: (saved ?? 0) + size };
+      },
+      onMessage(state, { id }, from, out) {
+        if (state.next > state.end) out.save((state.end += size));
+        out.send(from, { kind: "ok", id, result: state.next++ * servers.length + state.place });
+      },
+    });
+    expect(levelOf("unique-ids", server, { stage: 3, seed: 15, shrink: false }).sentence).toMatch(/twice$/);
+  });
 
   /** Sends its newest values over a star, every 100 ms. */
   const repeating =
@@ -210,7 +198,7 @@ describe("the runs and scores fit any design", () => {
       },
     });
 
-  test("repeating the newest 100 values loses some, and repeating all is over par", { tags: "long" }, () => {
+  test("repeating the newest 100 values loses some, and repeating all is over par", () => {
     expect(levelOf("broadcast", repeating(100), { stage: 2, seed: 15, shrink: false }).kind).toBe("stall");
     expect(levelOf("broadcast", repeating(Infinity), { stage: 4 }).sentence).toMatch(/^characters per operation/);
   });

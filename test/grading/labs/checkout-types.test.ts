@@ -18,7 +18,7 @@ const faultsOf = async (body: string): Promise<string> => {
   return faults.map(({ message }) => message).join("\n");
 };
 
-test("right calls compile, also with a named result, to a worker, and in untyped code", { tags: "long" }, async () => {
+test("right calls compile, also with a named result, to a worker, and in untyped code", async () => {
   const body = `const paid = yield* node.call("pay", { kind: "charge", key, order, amount: 1 });
     yield* node.call("mail", { kind: "notify", order, outcome: paid === "paid" ? "shipped" : "failed" });
     const rows = yield* node.call<[string, { n: number }][]>("db", { kind: "scan", prefix: "" });
@@ -33,6 +33,6 @@ test.each([
   ['if ((yield* node.call("pay", { kind: "refund", key })) === "declined") return;', /no overlap/],
   ['yield* node.call("db", { kind: "commit", set: { [key]: row } });', /instead of "interface Row"/],
   ['yield* node.call<boolean>("db", { kind: "commit", set: { [key]: row } });', /instead of "interface Row"/],
-])("%s is underlined", { tags: "long" }, async (body, message) => {
+])("%s is underlined", async (body, message) => {
   expect(await faultsOf(body)).toMatch(message);
 });

@@ -33,7 +33,7 @@ test.each([
     /more than 1000/,
   ],
   [shards, "return { ok: true };", 'return "done";', /must have a field ok/],
-])("nonsense in %s: %s becomes %s", { tags: "long" }, async (id, old, changed, sentence) => {
+])("nonsense in %s: %s becomes %s", async (id, old, changed, sentence) => {
   const stub = readFileSync(grading.exerciseFiles(root, id).stub, "utf8");
   expect((await failureOf(id, stub.replace(old, changed)))?.message).toMatch(sentence);
 });

@@ -84,14 +84,14 @@ async function checked(body: string, exercise = labOf(scene)): Promise<grading.C
 
 const charging = (key: string): string => `yield* node.call("pay", { kind: "charge", order, key: ${key} });`;
 
-test("a right answer passes", { tags: "long" }, async () => {
+test("a right answer passes", async () => {
   expect(await checked(charging("order"))).toMatchObject({
     passed: true,
     coverage: "no mistake found in 20 simulated runs of 1 kind",
   });
 });
 
-test("each entry in the books has the line that asked for it", { tags: "long" }, async () => {
+test("each entry in the books has the line that asked for it", async () => {
   const result = await checked(`const n = yield* node.local((state) => ++state.count);\n${charging("order + n")}`);
   expect(result.evidence).toMatchObject({ kind: "violation", rule: "one charge per order", isShrunk: true });
   const { frames } = result.evidence!.storyboard!;
@@ -105,7 +105,7 @@ test("each entry in the books has the line that asked for it", { tags: "long" },
   expect(grading.explainCheck(result)).toContain("charges (shop.ts:6)");
 });
 
-test("a stall is shrunk to one order and no fault, and shows what repeats", { tags: "long" }, async () => {
+test("a stall is shrunk to one order and no fault, and shows what repeats", async () => {
   const { message, evidence, run } = await checked("for (;;) yield* node.sleep(300);");
   expect([message, evidence!.kind]).toEqual(["ann is never charged", "stall"]);
   expect(run!.lines.join()).not.toMatch(/bob|crashes|is lost/);
@@ -120,13 +120,13 @@ test.each([
     'for (;;) { yield* node.local((_, out) => { for (let n = 0; n < 900; n++) out.send("pay", { kind: "charge", order, key: order }); }); yield* node.sleep(1); }',
     /more than 5000 messages/,
   ],
-])("%s gets a verdict, and its line", { tags: "long" }, async (_name, body, sentence) => {
+])("%s gets a verdict, and its line", async (_name, body, sentence) => {
   const result = await checked(body);
   expect(result.message).toMatch(sentence);
   expect(grading.explainCheck(result)).toContain("shop.ts:5");
 });
 
-test("a run that cannot be decided is no pass", { tags: "long" }, async () => {
+test("a run that cannot be decided is no pass", async () => {
   const unknown = { rule: "hard", sentence: "too many orders", isUndecided: true };
   const from = (first: number) =>
     labOf((draw) => ({ ...scene(draw), costlySafety: () => (draw.seed > first ? unknown : undefined) }));
@@ -136,7 +136,7 @@ test("a run that cannot be decided is no pass", { tags: "long" }, async () => {
   expect(await checked(charging("order"), from(0))).toMatchObject({ passed: false, evidence: { kind: "undecided" } });
 });
 
-test("a misspelt rule is refused, and not left unchecked", { tags: "long" }, async () => {
+test("a misspelt rule is refused, and not left unchecked", async () => {
   const { message } = await checked(
     charging("order"),
     labOf((draw) => ({ ...scene(draw), saftey: () => undefined })),
@@ -145,7 +145,7 @@ test("a misspelt rule is refused, and not left unchecked", { tags: "long" }, asy
   expect(() => grading.lab({ difference: "", stages: [{ ...stage, trials: [] }] })).toThrow(/trials.length is 0/);
 });
 
-test("a scene that throws with fewer clients keeps its failure", { tags: "long" }, async () => {
+test("a scene that throws with fewer clients keeps its failure", async () => {
   const faults = adversary({ untilMs: 500, servers: ["A"], spared: ["pay", "ann", "bob", "cy"] });
   const { message } = await checked(
     "",
@@ -154,11 +154,11 @@ test("a scene that throws with fewer clients keeps its failure", { tags: "long" 
   expect(message).toBe("ann is never charged");
 });
 
-test("a reply is shown with its result", { tags: "long" }, async () => {
+test("a reply is shown with its result", async () => {
   expect(grading.explainCheck(await checked("return 7;"))).toContain("replies 7 to ann");
 });
 
-test("a shrunk run shows clock readings without its new times", { tags: "long" }, async () => {
+test("a shrunk run shows clock readings without its new times", async () => {
   const body = `const now = yield* node.local((_, out) => out.localTime); ${charging("order + now")}`;
   const { evidence } = await checked(
     body,

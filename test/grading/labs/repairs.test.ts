@@ -19,7 +19,7 @@ test.each([
   [samples, "ten-tries", /replies null to client/],
   [ferry, "three-conflicts", /Found by: a rival gets ahead/],
   [totals, "expects-only-the-total", /… db holds write from A.*db carries out write from A, held since/s],
-])("%s: the report on %s shows the fault, on one screen", { tags: "long" }, async (id, name, fault) => {
+])("%s: the report on %s shows the fault, on one screen", async (id, name, fault) => {
   const result = await checked(id, name);
   const checks = result.checks.map(({ replay: _replay, ...check }) => check);
   const report = grading.explainResult({ ...result, checks }, { maxLines: 35 });
@@ -32,7 +32,7 @@ test.each([
   [topUp, "stub", 0],
   [topUp, "solution", 10],
   [totals, "expects-only-the-total", 2],
-])("%s: %s gets the same result with the last stage first, on two cores", { tags: "long" }, async (id, name, score) => {
+])("%s: %s gets the same result with the last stage first, on two cores", async (id, name, score) => {
   const seen: { stage?: number; share: number; early?: object }[] = [];
   const shared = await checked(id, name, { cores: 2, firstStage: 2, onProgress: (progress) => seen.push(progress) });
   expect(shared).toEqual({ ...(await checked(id, name)), score, milliseconds: shared.milliseconds });
@@ -40,7 +40,7 @@ test.each([
   expect(seen).toEqual(seen.toSorted((one, other) => one.share - other.share));
 });
 
-test("a check that is stopped awards nothing for a stage that went ahead", { tags: "long" }, async () => {
+test("a check that is stopped awards nothing for a stage that went ahead", async () => {
   const stopper = new AbortController();
   const options = { isQuick: true, firstStage: 2, signal: stopper.signal };
   const result = await checked(topUp, "solution", { ...options, onProgress: ({ early }) => early && stopper.abort() });

@@ -72,7 +72,7 @@ describe("gets a verdict in words", () => {
   });
 });
 
-test("a failure is shrunk, comes back by its seed, and is kept until the store is repaired", { tags: "long" }, () => {
+test("a failure is shrunk, comes back by its seed, and is kept until the store is repaired", () => {
   const forgetful = systemsOf(storeFrom(solution, ["out.save({ term, votedFor,", "out.save({ term, votedFor: null,"]));
   const report = judgeStoreStage(forgetful, 4);
   expect(report.rule).toBe("one leader per epoch");
@@ -117,7 +117,7 @@ test("a seed of no judged stage is refused, and the other stages are marked as s
   expect(String(judgeStore(store, { stage: 2, seed: 1201 }))).toMatch(/^– Stage 1.*skipped.*\n✓ Stage 2/);
 });
 
-test.each([64, 256])("figure 8 is found in a store that sends %i entries at a time", { tags: "long" }, (batch) => {
+test.each([64, 256])("figure 8 is found in a store that sends %i entries at a time", (batch) => {
   const store = storeFrom(
     solution,
     ["entriesPerMessage = 4", `entriesPerMessage = ${batch}`],
@@ -126,12 +126,12 @@ test.each([64, 256])("figure 8 is found in a store that sends %i entries at a ti
   expect(judgeStoreStage(systemsOf(store), 3, { seed: 1312, shrink: false }).rule).toBe("one command per position");
 });
 
-test("a store with long timeouts gets into every situation", { tags: "long" }, () => {
+test("a store with long timeouts gets into every situation", () => {
   const { passed, sentence } = judged(3, ["[150, 300]", "[500, 1000]"]);
   expect([passed, sentence.includes("never got into")]).toEqual([true, false]);
 });
 
-test("the uncommitted log is drawn, and decides nothing", { tags: "long" }, () => {
+test("the uncommitted log is drawn, and decides nothing", () => {
   const unsaved = ["if (entries.length > 0) save(state, out);", ""] as const;
   const { frames } = judgeStoreStage(systemsOf(storeFrom(solution, unsaved)), 4).evidence!.storyboard!;
   const restart = frames.find(
@@ -148,14 +148,14 @@ test("a failing run that an earlier release stored is played again", () => {
   expect(report).toMatchObject({ passed: false, stage: 4, seed: 2402, rule: "one command per position" });
 });
 
-test("the deep imports of earlier releases still find, shrink and replay a failure", { tags: "long" }, () => {
+test("the deep imports of earlier releases still find, shrink and replay a failure", () => {
   const store = storeFrom(readFileSync(join(root, `test/formats/4/labs/exercises/${id}.ts`), "utf8"));
   const { cast, run, finding } = attempt(systemsOf(store), 2402);
   expect(finding!.kind).toBe("safety");
   expect(replayed(cast, shrunk(cast, run, finding!)!)!.size).toBeLessThan(20);
 });
 
-test("a storyboard says which links are cut", { tags: "long" }, () => {
+test("a storyboard says which links are cut", () => {
   const majority = "hasMajority(state, (peer) => state.votes.includes(peer))";
   const store = storeFrom(solution, [majority, "(state.votes.length >= state.peers.length / 2)"]);
   const { frames } = judgeStoreStage(systemsOf(store), 2).evidence!.storyboard!;

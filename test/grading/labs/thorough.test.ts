@@ -4,7 +4,7 @@ import { grading, root } from "../answers/both-ways";
 
 test.each(["24-build-a-store/store", "26-a-checkout/checkout", "27-shards-that-move/shards"])(
   "the solution of %s earns full points",
-  { tags: "long", timeout: 1_800_000 },
+  { timeout: 1_800_000 },
   async (id) => {
     const path = grading.exerciseFiles(root, id).solution;
     const result = await grading.checkFile({ root, id, path, types: false, drawings: "none", cores: 2 });

@@ -85,7 +85,7 @@ describe.each(failures)("$id", ({ id, cell }) => {
     expect(run.trace.events.length).toBeLessThan(200);
   });
 
-  test("is prevented by each change that the text names", { tags: "long" }, () => {
+  test("is prevented by each change that the text names", () => {
     const { rescue } = cells.find((one) => one.id === cell)!.metadata["distlab"] as { rescue?: RunChange[] };
     if (id === "traitor") return expect(verdicts().filter(({ good }) => good)).toEqual([]);
     expect(offered).toContainEqual(rescue?.[0]);
@@ -93,7 +93,7 @@ describe.each(failures)("$id", ({ id, cell }) => {
     for (const words of alsoNamed[id] ?? []) expect(told(words)?.good, words).toBe(true);
   });
 
-  test("has every change that the page offers judged as disks and histories say", { tags: "long" }, () => {
+  test("has every change that the page offers judged as disks and histories say", () => {
     expect(offered.length).toBeGreaterThan(10);
     const brief = offered.flatMap((one) => (["crash", "pause"].includes(one.kind) ? { ...one, forMs: 20 } : []));
     const misjudged = [...verdicts(), ...brief.map((change) => judged(change))].filter(

@@ -40,7 +40,7 @@ test("finds the names that a cell takes from an earlier one", () => {
   expect(fromElsewhere("const a = 1; run({ a, b }); run({ c: c }); ((d) => ({ d, e }))(1);")).toEqual(["b", "e"]);
 });
 
-test("no chapter's cell takes a variable of an earlier cell in a short property", { tags: "long" }, () => {
+test("no chapter's cell takes a variable of an earlier cell in a short property", () => {
   const root = fileURLToPath(new URL("../../..", import.meta.url));
   const found = stagedFiles(root, "notebooks")
     .filter(({ path }) => path.endsWith(".ipynb"))

@@ -33,30 +33,26 @@ const problemsOf = (section: string) =>
     .map(([, fragment]) => fragment)
     .join();
 
-test(
-  "each learner gets other problems, whose figures are on the sheet and answers in the key",
-  { tags: "long" },
-  async () => {
-    const { code, said } = await sheets(["Ada", "<b>Bo</b>", "Ada"], "next-leader", "--out", "a");
-    expect([code, said]).toEqual([0, expect.stringContaining("3 sheets of 4 problems")]);
-    const [pages, keys] = [sectionsOf("a/sheets.html"), sectionsOf("a/key.html")];
-    expect(new Set(keys.map(problemsOf)).size).toBe(3);
-    expect(pages[1]! + keys[1]!).not.toContain("<b>Bo");
-    for (const [index, key] of keys.entries()) {
-      expect(keyOf(key)).toHaveLength(4);
-      for (const [position, [, fragment, answer]] of keyOf(key).entries()) {
-        const { kind, given } = problemIn(fragment!);
-        const { title, pick, figure } = kindOf(kind).ask(given);
-        const { wide, narrow = wide } = figure.toAnimation([])[0]!;
-        const article = pages[index]!.split("<article>")[position + 1];
-        // The key is an ordered list, which counts from 1.
-        for (const part of [`<h2>${position + 1}. ${title}</h2>`, `Tick ${pick}.`, narrow])
-          expect(article).toContain(part);
-        expect(answer).toBe(oracle(given as never).join(" · ") || "none of these");
-      }
+test("each learner gets other problems, whose figures are on the sheet and answers in the key", async () => {
+  const { code, said } = await sheets(["Ada", "<b>Bo</b>", "Ada"], "next-leader", "--out", "a");
+  expect([code, said]).toEqual([0, expect.stringContaining("3 sheets of 4 problems")]);
+  const [pages, keys] = [sectionsOf("a/sheets.html"), sectionsOf("a/key.html")];
+  expect(new Set(keys.map(problemsOf)).size).toBe(3);
+  expect(pages[1]! + keys[1]!).not.toContain("<b>Bo");
+  for (const [index, key] of keys.entries()) {
+    expect(keyOf(key)).toHaveLength(4);
+    for (const [position, [, fragment, answer]] of keyOf(key).entries()) {
+      const { kind, given } = problemIn(fragment!);
+      const { title, pick, figure } = kindOf(kind).ask(given);
+      const { wide, narrow = wide } = figure.toAnimation([])[0]!;
+      const article = pages[index]!.split("<article>")[position + 1];
+      // The key is an ordered list, which counts from 1.
+      for (const part of [`<h2>${position + 1}. ${title}</h2>`, `Tick ${pick}.`, narrow])
+        expect(article).toContain(part);
+      expect(answer).toBe(oracle(given as never).join(" · ") || "none of these");
     }
-  },
-);
+  }
+});
 
 test("a sheet follows its learner and the seed, and an earlier key is never replaced", async () => {
   await sheets(["Ada"], "next-leader", "--out", "a");

@@ -286,7 +286,7 @@ function needsOf({ metadata }: Cell): Pick<CellCode, "needs"> {
   return needs === undefined ? {} : { needs };
 }
 
-test("every chapter is read, and no cell needs one below it", { tags: "long" }, () => {
+test("every chapter is read, and no cell needs one below it", () => {
   const folder = new URL("../../../notebooks/", import.meta.url);
   for (const name of readdirSync(folder).filter((file) => file.endsWith(".ipynb"))) {
     const { cells } = parseNotebook(readFileSync(new URL(name, folder), "utf8"));

@@ -151,7 +151,7 @@ const notebook = fc
     ) as Notebook["cells"],
   }));
 
-test("a canonical notebook without outputs comes back from its text form byte for byte", { tags: "long" }, () => {
+test("a canonical notebook without outputs comes back from its text form byte for byte", () => {
   fc.assert(
     fc.property(notebook, (any) => {
       const canonical = canonicalNotebook(any);
@@ -161,7 +161,7 @@ test("a canonical notebook without outputs comes back from its text form byte fo
   );
 });
 
-test("canonical is canonical again, and survives the disk", { tags: "long" }, () => {
+test("canonical is canonical again, and survives the disk", () => {
   fc.assert(
     fc.property(notebook, (any) => {
       const once = formatNotebook(canonicalNotebook(any));

@@ -26,19 +26,15 @@ const edited = (notebook: Notebook, isEdited: (id: string) => boolean = () => tr
 });
 const fifth = releasedVersionsOf("05-two-generals").get(5)!;
 
-test.each(formatsFrom(2))(
-  "the record of format %i has each cell's code, and its address leads somewhere",
-  { tags: "long" },
-  (format) => {
-    for (const [file, cells] of Object.entries(keptPrograms[format - 1]!.notebooks)) {
-      const chapter = file.replace(".ipynb", "");
-      const [then, now] = [releasedVersionsOf(chapter).get(format)!, today(chapter)];
-      expect(then.cells.map(({ id, source }) => [id, source])).toEqual(cells.map(({ id, source }) => [id, source]));
-      const ids = now.cells.map(({ id }) => id);
-      for (const { id } of cells) expect(ids).toContain(cellAtAnchor(chapter, `cell-${id}`, now));
-    }
-  },
-);
+test.each(formatsFrom(2))("the record of format %i has each cell's code, and its address leads somewhere", (format) => {
+  for (const [file, cells] of Object.entries(keptPrograms[format - 1]!.notebooks)) {
+    const chapter = file.replace(".ipynb", "");
+    const [then, now] = [releasedVersionsOf(chapter).get(format)!, today(chapter)];
+    expect(then.cells.map(({ id, source }) => [id, source])).toEqual(cells.map(({ id, source }) => [id, source]));
+    const ids = now.cells.map(({ id }) => id);
+    for (const { id } of cells) expect(ids).toContain(cellAtAnchor(chapter, `cell-${id}`, now));
+  }
+});
 
 test.each([1, 2, 3, 4])("a link of form %i brings the code of its time, also when it is sent on", async (form) => {
   const then = releasedVersionsOf("05-two-generals").get(form + 1)!;

@@ -20,7 +20,7 @@ test("a stage's specification is its section, its row of a table, or else the ta
   ]);
 });
 
-test("every stage of the course's labs has a specification in its chapter", { tags: "long" }, () => {
+test("every stage of the course's labs has a specification in its chapter", () => {
   const labs = readdirSync("notebooks").filter((name) => Number.parseInt(name, 10) >= 24);
   const stages = labs.flatMap((name) => {
     const { cells } = readNotebook(JSON.parse(readFileSync(`notebooks/${name}`, "utf8")));

@@ -9,32 +9,28 @@ import { withChapterList } from "../../../app/site/pages";
 
 const root = join(import.meta.dirname, "../../..");
 
-test(
-  "each of the twelve has a page with its own title, words and picture",
-  { tags: "long", timeout: 60_000 },
-  async () => {
-    const folder = mkdtempSync(join(tmpdir(), "distlab-previews-"));
-    onTestFinished(() => rmSync(folder, { recursive: true, maxRetries: 5 }));
-    const index = readFileSync(join(root, "app/page/index.html"), "utf8");
-    await writeFailurePages(folder, root, index, "https://course.example/distlab/");
-    const pages = readdirSync(folder).filter((name) => name.endsWith(".html"));
-    const previews = pages.map((name) => {
-      const { document } = parseHTML(readFileSync(join(folder, name), "utf8"));
-      const fact = (what: string) => document.querySelector(`meta[property="og:${what}"]`)!.getAttribute("content")!;
-      const picture = name.replace(/html$/, "png");
-      expect(fact("image")).toBe(`https://course.example/distlab/${picture}`);
-      expect(document.title).toBe(`${fact("title")} · distlab`);
-      expect(fact("description")).toMatch(/^[^[\]*`]{80,}$/);
-      const png = readFileSync(join(folder, picture));
-      expect([png.toString("latin1", 1, 4), png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual(["PNG", 1200, 630]);
-      // An empty picture of this size has 5 kB.
-      expect(png.length).toBeGreaterThan(30_000);
-      return [fact("title"), fact("description"), png.toString("base64")];
-    });
-    expect(new Set(previews.flat()).size).toBe(3 * 12);
-    expect(previews.map(([title]) => title)).toContain("GitHub, 2018");
-  },
-);
+test("each of the twelve has a page with its own title, words and picture", { timeout: 60_000 }, async () => {
+  const folder = mkdtempSync(join(tmpdir(), "distlab-previews-"));
+  onTestFinished(() => rmSync(folder, { recursive: true, maxRetries: 5 }));
+  const index = readFileSync(join(root, "app/page/index.html"), "utf8");
+  await writeFailurePages(folder, root, index, "https://course.example/distlab/");
+  const pages = readdirSync(folder).filter((name) => name.endsWith(".html"));
+  const previews = pages.map((name) => {
+    const { document } = parseHTML(readFileSync(join(folder, name), "utf8"));
+    const fact = (what: string) => document.querySelector(`meta[property="og:${what}"]`)!.getAttribute("content")!;
+    const picture = name.replace(/html$/, "png");
+    expect(fact("image")).toBe(`https://course.example/distlab/${picture}`);
+    expect(document.title).toBe(`${fact("title")} · distlab`);
+    expect(fact("description")).toMatch(/^[^[\]*`]{80,}$/);
+    const png = readFileSync(join(folder, picture));
+    expect([png.toString("latin1", 1, 4), png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual(["PNG", 1200, 630]);
+    // An empty picture of this size has 5 kB.
+    expect(png.length).toBeGreaterThan(30_000);
+    return [fact("title"), fact("description"), png.toString("base64")];
+  });
+  expect(new Set(previews.flat()).size).toBe(3 * 12);
+  expect(previews.map(([title]) => title)).toContain("GitHub, 2018");
+});
 
 test("the first page has a complete preview, with its own address", () => {
   const index = '<head><meta name="description" content="" /><title>distlab</title></head><noscript></noscript>';

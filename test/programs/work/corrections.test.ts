@@ -59,7 +59,6 @@ test("a cell that was run gets the course's new metadata, such as a prediction's
 
 test.each(["clone", "archive"] as const)(
   "%s: an old chapter that was saved over the new one stays until it is reset",
-  { tags: "long" },
   async (kind) => {
     const { folder, update } = await copyBeforeCorrection(kind);
     addNote(chapterIn(folder), "mine");
@@ -72,7 +71,7 @@ test.each(["clone", "archive"] as const)(
   },
 );
 
-test("a learner who has made one of the corrections by hand gets the others", { tags: "long" }, async () => {
+test("a learner who has made one of the corrections by hand gets the others", async () => {
   const { folder, update } = await copyBeforeCorrection("clone");
   write(chapterIn(folder), readFileSync(chapterIn(folder), "utf8").replace("intro 0", "intro 1"));
   addNote(chapterIn(folder), "mine");
@@ -82,7 +81,6 @@ test("a learner who has made one of the corrections by hand gets the others", { 
 
 test.each(["own repository", "archive"] as const)(
   "%s: after two updates, a chapter's original is the teacher's newest",
-  { tags: "long" },
   async (kind) => {
     const { folder, teacher, update } = await copyBeforeCorrection(kind);
     await update();
@@ -99,7 +97,7 @@ test.each(["own repository", "archive"] as const)(
   },
 );
 
-test("an import brings the notes of both Jupyter and the page, in one chapter", { tags: "long" }, async () => {
+test("an import brings the notes of both Jupyter and the page, in one chapter", async () => {
   const { folder, teacher } = await copyBeforeCorrection("clone");
   addNote(chapterIn(folder), "jupyter");
   addNote((await new ChapterCopies(foldersOf(folder)).ensureCopy(name))!, "page");

@@ -68,7 +68,7 @@ test("a learner's folder", async () => {
   expect(readdirSync(join(folders.learner, ".distlab"))).toContain("exercises.json");
 });
 
-test("a site's saved file, and its reading position and route in localStorage", { tags: "long" }, async () => {
+test("a site's saved file, and its reading position and route in localStorage", async () => {
   // By names that the type check does not follow: Node's types and a browser's do not go together.
   const load = (file: string) => import(join(import.meta.dirname, file));
   const { publish, newReader } = await load("../site/reader/browser");
@@ -128,7 +128,7 @@ async function linksTo(name: string): Promise<object[]> {
   ]);
 }
 
-test("links to the first runs of the first chapters", { tags: "long", timeout: 120_000 }, async () => {
+test("links to the first runs of the first chapters", { timeout: 120_000 }, async () => {
   const links: object[] = [];
   for (const name of readdirSync(join(import.meta.dirname, "../../../notebooks")).filter((file) =>
     /^\d.*\.ipynb$/.test(file),

@@ -6,7 +6,7 @@ import { playTerm, terms } from "./term/term";
 
 test(
   "in a whole term, nothing that the learner wrote is lost, and the rest is the teacher's",
-  { tags: "long", timeout: 600_000 },
+  { timeout: 600_000 },
   async () => {
     // Otherwise each commit and each fetch starts one more process.
     const settings = { GIT_CONFIG_COUNT: "1", GIT_CONFIG_KEY_0: "maintenance.auto", GIT_CONFIG_VALUE_0: "false" };

@@ -35,7 +35,7 @@ const stepsWith = (values: readonly number[], runnable: readonly string[]) =>
 const kernels = fc.tuple(fc.boolean(), fc.array(fc.constantFrom(5, 400, 5000), { minLength: 1, maxLength: 6 }));
 const kernelOf = ([isShared, times]: readonly [boolean, readonly number[]]) => new StubKernel(isShared, inTurn(times));
 
-test("a run that was asked for ends visibly, also beside a slider whose cell fails", { tags: "long" }, async () => {
+test("a run that was asked for ends visibly, also beside a slider whose cell fails", async () => {
   const property = fc.asyncProperty(stepsWith([1, 2, bad], ["other"]), kernels, async (steps, made) => {
     const kernel = kernelOf(made);
     const { chapter, shown } = await played(steps, kernel);
@@ -49,7 +49,7 @@ test("a run that was asked for ends visibly, also beside a slider whose cell fai
   await assertProperty(property);
 });
 
-test("no change of a control is lost, and nothing is said about kernels", { tags: "long" }, async () => {
+test("no change of a control is lost, and nothing is said about kernels", async () => {
   const property = fc.asyncProperty(stepsWith([0, 1, 2], Object.keys(reads)), kernels, async (steps, made) => {
     const { chapter, shown } = await played(steps, kernelOf(made));
     const last = (id: string) => steps.flatMap((step) => ("move" in step && step.move === id ? [step.to] : [])).at(-1);

@@ -47,26 +47,22 @@ async function open({ loadNotebook }: Reader, which = path) {
 const old = { one: "old", two: "old", three: "old" };
 const newer = { one: "old", two: "new", three: "new" };
 
-test(
-  "what was edited stays, the rest is new, and an old tab does not bring back the old version",
-  { tags: "long" },
-  async () => {
-    const first = await visit("v1", old);
-    await first.saveNotebook(path, notebook({ ...old, one: "mine", two: "mine" }), undefined);
-    expect((await open(first)).news).toBeUndefined();
+test("what was edited stays, the rest is new, and an old tab does not bring back the old version", async () => {
+  const first = await visit("v1", old);
+  await first.saveNotebook(path, notebook({ ...old, one: "mine", two: "mine" }), undefined);
+  expect((await open(first)).news).toBeUndefined();
 
-    const second = await visit("v2", newer, first);
-    const { texts, news } = await open(second);
-    expect(texts).toEqual({ one: "mine", two: "mine", "two-other": "new", three: "new" });
-    expect(news).toContain("The course has a newer version of this chapter");
-    const [kept] = await ownNotebooks(second);
-    expect(news).toContain(`Your earlier copy is in your notebook "${kept!.title}"`);
-    expect((await open(second, kept!.path)).texts).toEqual({ ...old, one: "mine", two: "mine" });
+  const second = await visit("v2", newer, first);
+  const { texts, news } = await open(second);
+  expect(texts).toEqual({ one: "mine", two: "mine", "two-other": "new", three: "new" });
+  expect(news).toContain("The course has a newer version of this chapter");
+  const [kept] = await ownNotebooks(second);
+  expect(news).toContain(`Your earlier copy is in your notebook "${kept!.title}"`);
+  expect((await open(second, kept!.path)).texts).toEqual({ ...old, one: "mine", two: "mine" });
 
-    const oldTab = await visit("v1", old, second);
-    expect((await open(oldTab)).texts).toEqual(texts);
-  },
-);
+  const oldTab = await visit("v1", old, second);
+  expect((await open(oldTab)).texts).toEqual(texts);
+});
 
 test("a change that the site takes back leaves the copy, too", async () => {
   const first = await visit("v1", old);

@@ -4,12 +4,32 @@ import { playerModel } from "../../draw/player/whole-model";
 import { spaceTime } from "../../draw/space-time";
 import { playSchedule } from "../../seeds/replay-cell";
 import { nodeOf } from "../../seeds/schedule";
+import type { Traced } from "../../trace/replay";
 import type { Harm } from "../result";
 import type { StoryRecord } from "./story";
 
 export function drawEnding(record: StoryRecord): Pick<Harm, "figure" | "figureBundle"> {
   const figure = record.figure?.();
   return figure ? { figure: String(figure).trimEnd(), figureBundle: figure.toMimeBundle() } : {};
+}
+
+/** With more arrows than this, their words may cover each other. */
+const maxArrows = 6;
+
+/**
+ * The ids of the messages that were sent, delivered or lost after one move and up to another. Where a sentence sums up
+ * many, the last in each direction of a link stands for the others.
+ */
+function messagesBetween({ trace }: Traced, after: number, until: number): readonly number[] {
+  const messages = trace.events.flatMap((event) => {
+    if (event.at <= after || event.at > until) return [];
+    if (event.kind === "send") return { id: event.id, link: [event.node, event.to] };
+    if (event.kind === "deliver") return { id: event.id, link: [event.from, event.node] };
+    return event.kind === "lose" ? { id: event.id, link: [event.from, event.to] } : [];
+  });
+  const ids = new Set(messages.map(({ id }) => id));
+  if (ids.size <= maxArrows) return [...ids];
+  return [...new Map(messages.map(({ id, link }) => [JSON.stringify(link), id])).values()];
 }
 
 export function drawStory({ sentences, moves, system }: StoryRecord, { mark, sentence }: Harm): Pick<Harm, "bundle"> {
@@ -20,9 +40,10 @@ export function drawStory({ sentences, moves, system }: StoryRecord, { mark, sen
   const textByMove = new Map<number, string>();
   for (const [index, { move, text: said }] of [...sentences, { move: moves.length, text: sentence }].entries())
     textByMove.set(move, [textByMove.get(move), said, index === mark?.line && mark.text].filter(Boolean).join(" "));
-  const stops = [...textByMove].map(([move, said]) => ({
+  const stops = [...textByMove].map(([move, said], index, all) => ({
     event: events.findLastIndex(({ at }) => at <= move),
     text: said,
+    messages: messagesBetween(run, all[index - 1]?.[0] ?? -1, move),
   }));
   const involved = new Set([
     ...moves.map(nodeOf),

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { grading } from "distlab";
 import { describe, expect, test } from "vitest";
 import { readMutant } from "../../../app/grade/mutants/read";
-import { playerMimeType } from "../../../lib/draw/player/model";
+import { playerMimeType, type PlayerModel } from "../../../lib/draw/player/model";
 import { heightOf } from "../../../lib/grade/feedback/fit";
 import { resultBundles } from "../../../lib/grade/feedback/shown-result";
 
@@ -31,6 +31,19 @@ test("the mistake of figure 8 loses Sam's seat, and the story changes no score",
   expect(JSON.stringify(resultBundles(result)[1]![playerMimeType])).toContain("his booking is gone");
   const noisy = { ...result, printed: Array(100).fill("x".repeat(150)), typeErrors: Array(9).fill("line 1: no") };
   expect(heightOf([reportOf(noisy)])).toBeLessThanOrEqual(37);
+});
+
+test.each(["forgets", "large-last-hundred"])("each stop draws its own request and reply: %s", async (mistake) => {
+  const id = "05-two-generals/idempotent-receiver";
+  const { harm } = await checked(id, readMutant(root, id, mistake).source);
+  const { narration, layout } = harm!.bundle![playerMimeType] as PlayerModel;
+  const { stops, names } = narration!;
+  expect(stops.length).toBeGreaterThan(1);
+  for (const [index, stop] of stops.entries()) {
+    const arrows = stop.arrows.map((arrow) => layout.arrows[arrow]!);
+    expect(arrows.map(({ to }) => names[to] === "replica")).toEqual([true, false]);
+    expect(arrows.filter(({ sent }) => sent <= (stops[index - 1]?.step ?? -1) || sent > stop.step)).toEqual([]);
+  }
 });
 
 test("a stub gets no story, and its hints in order, whatever its comments", async () => {

@@ -266,6 +266,14 @@ describe("a screen reader", () => {
 });
 
 describe("the theme", () => {
+  test("is light in print", async () => {
+    const page = await openIn({ colorScheme: "dark" }, "");
+    const ink = (): Promise<unknown> => page.evaluate("getComputedStyle(document.body).color");
+    expect(await ink()).toBe("rgb(232, 230, 225)");
+    await page.emulateMedia({ media: "print" });
+    expect(await ink()).toBe("rgb(29, 31, 35)");
+  });
+
   test("follows the system until one chooses, and then stays over a reload", async () => {
     const page = await openIn({ colorScheme: "dark" }, "");
     const themeNow = (): Promise<unknown> => page.evaluate("document.documentElement.dataset.theme");

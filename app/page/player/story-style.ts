@@ -1,7 +1,8 @@
 /**
  * The CSS of a narrated player, within its shadow root. `dln` prefixes its classes. `data-story` is set while the
  * details are hidden. `--story-height` is the most that the drawing may take (style/player.css). On a wall, the
- * drawing gets the hint's room, and after the first stop the rules' too: see `--told-extras` and `--told-height`.
+ * drawing gets the hint's room, and after the first stop the rules' too: see `--opening-height`, `--told-extras` and
+ * `--told-height`. Its small letters grow there to 18 px, and stand closer so that they keep within their boxes.
  */
 export const storyStyle = `
 .dln-rules{padding:7px 16px;border-bottom:1px solid var(--dl-line);color:var(--dl-soft)}
@@ -36,7 +37,11 @@ export const storyStyle = `
 .dlm-stage [data-link]{cursor:pointer}
 .dln-named{stroke-width:3}
 @container (min-width:621px){
-.dlp[data-story] .dlm{--tall:var(--story-height,999em)}
+.dlp[data-story] .dlm{--tall:var(--opening-height,var(--story-height,999em))}
+.dlp:has([data-large]) .dln-rules{padding-block:2px;line-height:1.2}
+.dlp:has([data-large]) .dln-words{min-height:2.7em;padding-block:3px;line-height:1.2}
+[data-large] .dlm-stage g[font-size="13"]{font-size:13.4px;letter-spacing:-.015em}
+[data-large] .dlm-stage text:is([font-size="11"],[font-size="12"]){font-size:13.4px;font-weight:500;letter-spacing:-.04em}
 .dlp[data-story]:has(.dln-buttons>[aria-disabled=false]:first-child) .dlm{--tall:var(--told-height,var(--story-height,999em))}
 .dlp[data-story]:has(.dln-buttons>[aria-disabled=false]:first-child) .dln-rules:not(:empty),.dln-hint{display:var(--told-extras,block)}
 .dln-buttons{grid-row:1}

@@ -100,9 +100,7 @@ for (const { words } of parts.filter(({ address }) => !address.includes("#cell-t
     async () => {
       const { cells, questions, endText } = expected[words]!;
       const { texts, seen, unseen, letters } = await clickThrough(await open(words), 1, folderFor(words), endText);
-      // A narrated run's labels, and the buttons under a problem's answer, fall short of the wall's 18 px.
-      const minSize = (name: string): number => (/player-output|^practise/.test(name) ? 14 : 18);
-      expect(Object.entries(letters).filter(([name, size]) => size < minSize(name))).toEqual([]);
+      expect(Object.entries(letters).filter(([, size]) => size < 18)).toEqual([]);
       expect(unseen.filter((name) => endText === undefined || cells.includes(name.split(" ")[0]!))).toEqual([]);
       expect(seen.map((name) => name.split(" ")[0])).toEqual(expect.arrayContaining([...cells]));
       for (const [question, answer] of questions) {

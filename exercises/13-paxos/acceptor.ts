@@ -3,7 +3,7 @@
  *
  * Write a Paxos acceptor that never lets two values be chosen, even if it crashes: lines 6 to 8 of the chapter's
  * summary. Change its state in place. Both fields are `null` at first:
- * - `acceptor.promised`: a ballot, `{ round, proposer }`. You may import `compareBallots` from "distlab", as the
+ * - `acceptor.promised`: a ballot, `{ round, proposer }`. You may import `compareBallots` from `distlab`, as the
  *   chapter does;
  * - `acceptor.accepted`: the summary's vote, `{ ballot, value }`. A value is any plain data except `null`, so it may be
  *   `0`, `""` or `false`.

@@ -7,7 +7,7 @@
  *
  * A promise is `{ from, ballot, accepted }`. It says which acceptor has promised which ballot, and what this acceptor
  * had accepted before (the summary's vote): `{ ballot, value }`, or `null`. A ballot is `{ round, proposer }`.
- * You may import `compareBallots` from "distlab", as the chapter does.
+ * You may import `compareBallots` from `distlab`, as the chapter does.
  *
  * The same promise may come twice. A late promise may be for an earlier ballot of this proposer, and does not count.
  * All other promises count, even if there are more than necessary. A value may be any plain data except `null`. It may

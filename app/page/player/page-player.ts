@@ -302,7 +302,7 @@ export class PagePlayer extends Player {
 
   /** The bottom edge of the drawing and its slots, in viewport coordinates. */
   get bottom(): number {
-    return this.story?.foot.getBoundingClientRect().bottom ?? this.shell.bottom;
+    return Math.max(this.story?.foot.getBoundingClientRect().bottom ?? -Infinity, this.shell.bottom);
   }
 
   focus(): void {

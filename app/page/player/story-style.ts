@@ -3,6 +3,7 @@
  * details are hidden. `--story-height` is the most that the drawing may take (style/player.css). On a wall, the
  * drawing gets the hint's room, and after the first stop the rules' too: see `--opening-height`, `--told-extras` and
  * `--told-height`. Its small letters grow there to 18 px, and stand closer so that they keep within their boxes.
+ * On a phone the details are taller than the screen, so the buttons and the result of a change stand above them.
  */
 export const storyStyle = `
 .dln-rules{padding:7px 16px;border-bottom:1px solid var(--dl-line);color:var(--dl-soft)}
@@ -35,6 +36,7 @@ export const storyStyle = `
 .dlm [aria-label=Machines] button{border-radius:99px}
 .dlm .dlm-links>li,.dlm .dlm-links>li>button{pointer-events:none}
 .dlm-stage [data-link]{cursor:pointer}
+.dlp:not([data-story]){display:flex;flex-direction:column}
 .dln-named{stroke-width:3}
 @container (min-width:621px){
 .dlp[data-story] .dlm{--tall:var(--opening-height,var(--story-height,999em))}
@@ -53,6 +55,7 @@ export const storyStyle = `
 .dln-buttons{gap:6px}
 .dln-buttons button{height:44px;padding:0 .8em}
 .dln-buttons .dln-next{padding:0 1.2em}
+.dln-head,.dln-foot{order:-1}
 .dln-try{order:1;min-height:2.6em}}
 @media print{.dln-foot,.dln-sentence{display:none}.dln-all{display:block;visibility:visible;padding-left:1.5em;font-size:.75em}
 .dln-all .is-pictured::after{content:" (pictured)";font-style:italic}}`;

@@ -56,7 +56,7 @@ export class Story {
     const rules = original.narration!.rules.map((rule) => html("p", {}, rule));
     this.head = html(
       "div",
-      {},
+      { class: "dln-head" },
       html("style", {}, storyStyle),
       html("div", { class: "dln-rules" }, ...rules),
       html("div", { class: "dln-words" }, this.#sentence, this.#all),

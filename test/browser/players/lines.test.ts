@@ -1,8 +1,5 @@
 /** Chapter 14's election and chapter 17's blocked participant, step by step, with the course's server and on a site. */
 // @module-tag release
-import { execFile } from "node:child_process";
-import { join } from "node:path";
-import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { CourseFolder } from "../support/course";
 import { cellOf, newContext, open, run, scrollTo, serve, type } from "../support/harness";
@@ -18,7 +15,7 @@ import {
 } from "../support/lines-parts";
 import { buttonOf } from "../support/player-parts";
 import type { CourseServer } from "../support/place";
-import { serveFolder } from "../support/static-server";
+import { SiteServer } from "../support/site-server";
 import { browser, useBrowser } from "../support/session";
 
 useBrowser();
@@ -40,18 +37,15 @@ const echo: Protocol<{ heard: number }, number> = {
 };
 player(simulate({ protocol: echo, network: { latencyMs: 10 }, untilMs: 40_000 }), { begin: "end" });`;
 
-type Served = Pick<CourseServer, "origin" | "enter" | "close">;
-
-async function asSite({ path }: CourseFolder): Promise<Served> {
-  const [command, folder] = [join(import.meta.dirname, "../../../app/bin/distlab.mjs"), join(path, "site")];
-  await promisify(execFile)(process.execPath, [command, "site", "--out", folder, "14", "17"]);
-  const files = await serveFolder(folder, "/some/course/");
-  return { origin: files.address.replace(/\/$/, ""), enter: async () => {}, close: () => files.close() };
+async function asSite(course: CourseFolder): Promise<CourseServer> {
+  const site = new SiteServer(course, false);
+  await site.start();
+  return site;
 }
 
 describe.for(["server", "site"])("on a %s", (place) => {
   let course: CourseFolder;
-  let server: Served;
+  let server: CourseServer;
   beforeAll(async () => {
     course = twoChapters();
     server = await (place === "site" ? asSite(course) : serve(course));

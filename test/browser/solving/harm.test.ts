@@ -6,7 +6,7 @@ import { readMutant } from "../../../app/grade/mutants/read";
 import { firstFailure } from "../support/answer-lines";
 import { copyOfTheCourse } from "../support/course";
 import { launch, newContext, open, scrollTo, serve } from "../support/harness";
-import { sharedSite } from "../support/shared-site";
+import { siteWith } from "../support/shared-site";
 import { serveFolder } from "../support/static-server";
 
 const chapter = "15-raft-log";
@@ -48,7 +48,7 @@ test("with a server", async () => {
 });
 
 test("on a site", { tags: "release" }, async () => {
-  const files = await serveFolder(await sharedSite(), "/course/");
+  const files = await serveFolder(await siteWith("15"), "/course/");
   const site = { origin: files.address.replace(/\/$/, ""), enter: async () => {} };
   const context = await newContext(browser, site);
   try {

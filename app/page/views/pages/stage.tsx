@@ -56,14 +56,14 @@ function FailureQuestions({ stage, failure }: { stage: Stage; failure: FamousFai
   const isFromLink = stage.code.link.run !== undefined;
   const [fixForThisRun = "", ...furtherRemarks] = failure.prevention;
   const showProblem = (): void => {
-    setRevealedAnswers({ ...revealedAnswers, whatGoesWrong: true });
+    setRevealedAnswers((revealed) => ({ ...revealed, whatGoesWrong: true }));
     if (isFromLink) return;
     stage.whatIf.reset();
     stage.whatIf.goTo("end");
     scrollToRun();
   };
   const showFix = (): void => {
-    setRevealedAnswers({ ...revealedAnswers, whatPreventsIt: true });
+    setRevealedAnswers((revealed) => ({ ...revealed, whatPreventsIt: true }));
     if (!isFromLink) void stage.preventFailure().then(scrollToRun);
   };
   // Rewinds the run, and offers the reader ways to change it. `whatIf` holds such changes.

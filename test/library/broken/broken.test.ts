@@ -1,4 +1,5 @@
 /** Every broken protocol that ships is found out, under seeds and by the exhaustive checker, and by as short a run. */
+// @module-tag long
 import { brokenProtocols, checkSeeds, eventCount, explore, playSchedule, snapshots } from "distlab";
 import type { BrokenProtocol, ScheduledRun, SeedsReport } from "distlab";
 import { describe, expect, it } from "vitest";

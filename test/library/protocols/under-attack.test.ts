@@ -1,4 +1,5 @@
 /** Every protocol under the adversary, judged by its card and by what its clients saw; and every oracle catches a twin. */
+// @module-tag long
 import { readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import * as distlab from "distlab";
@@ -23,8 +24,8 @@ test.each(Object.keys(subjects))("%s withstands the adversary", (name) => {
 });
 
 describe("a broken twin is caught", () => {
-  for (const [mistake, oracle, subject, cost] of twins) {
-    test(`${mistake}: by "${oracle}"`, { tags: cost ? [cost] : [] }, () => {
+  for (const [mistake, oracle, subject] of twins) {
+    test(`${mistake}: by "${oracle}"`, () => {
       expect(firstFailure(subject, 3000, oracle)).toContain(`: ${oracle}: `);
     });
   }

@@ -3,6 +3,7 @@
  * each option gets every value of one pool: its own, those of sister functions, and those that end a run early. The
  * function must then find the bug, refuse the value or qualify its pass, unless `rightlyPass` gives a reason.
  */
+// @module-tag long
 import * as distlab from "distlab";
 import type { Operation, Protocol } from "distlab";
 import { describe, expect, test } from "vitest";

@@ -84,7 +84,7 @@ const paxosMistakes: { readonly [mistake: string]: Partial<PaxosHandlers> } = {
 const safety = "the card's safety";
 const money = "the money is all there, and no account is locked";
 
-export type Twin = readonly [mistake: string, oracle: string, subject: Subject, cost?: "long"];
+export type Twin = readonly [mistake: string, oracle: string, subject: Subject];
 
 export const twins: readonly Twin[] = [
   ["Raft answers reads at once", "linearizable", raftStore("read index", readsAtOnce)],
@@ -103,7 +103,7 @@ export const twins: readonly Twin[] = [
       mishears("ClientReply", (reply) => (reply["result"] === true ? { ...reply, result: false } : reply)),
     ),
   ],
-  ["a voter forgets its vote in a crash", safety, changed("raftElection", without("save")), "long"],
+  ["a voter forgets its vote in a crash", safety, changed("raftElection", without("save"))],
   ["a voter votes twice in a term", safety, election(votesTwice)],
   ["an acceptor forgets everything in a crash", safety, changed("paxos", without("save"))],
   ...Object.entries(paxosMistakes).map(([mistake, rules]): Twin => [mistake, safety, singlePaxos(paxosWith(rules))]),
@@ -155,6 +155,5 @@ export const twins: readonly Twin[] = [
     `in the bank, ${mistake}`,
     mistake.includes("forgotten") ? money : "linearizable",
     bank(rules),
-    "long",
   ]),
 ];

@@ -249,30 +249,27 @@ function findOutputFile(outputs, prefix, suffix) {
   return name;
 }
 
-/** A script's imports of one kind ("import-statement" or "dynamic-import"), with their transitive static imports. */
-function importedScripts(outputs, script, kind) {
-  const entry = Object.entries(outputs).find(([path]) => basename(path) === script)[1];
-  const directImports = entry.imports
-    .filter((dependency) => dependency.kind === kind)
-    .map(({ path }) => basename(path));
-  return new Set(directImports.flatMap((name) => [name, ...importedScripts(outputs, name, "import-statement")]));
+/** A script, and all that it imports statically. */
+function withImports(outputs, script) {
+  const { imports } = Object.entries(outputs).find(([path]) => basename(path) === script)[1];
+  const paths = imports.filter(({ kind }) => kind === "import-statement").map(({ path }) => path);
+  return [script, ...paths.flatMap((path) => withImports(outputs, basename(path)))];
 }
 
 /**
- * Preload links for the entry's dynamic imports. `distlab site` later removes the links with `data-for="server"`, and
- * uncomments those inside `<!--site … site-->`.
+ * Preload links for what the page imports as it starts. `distlab site` later removes the links with
+ * `data-for="server"`, and uncomments those inside `<!--site … site-->`.
  */
-function scriptLinks(outputs, script) {
-  const scripts = importedScripts(outputs, script, "dynamic-import");
-  const server = findOutputFile(outputs, "server-", ".js");
-  const serverScripts = [server, ...importedScripts(outputs, server, "import-statement")].filter(
-    (name) => !scripts.has(name),
-  );
-  const siteEntries = ["readers-work-", "analysis-"].map((prefix) => findOutputFile(outputs, prefix, ".js"));
-  const siteDependencies = siteEntries.flatMap((name) => [...importedScripts(outputs, name, "import-statement")]);
-  const siteScripts = [...new Set([...siteEntries, ...siteDependencies])].filter((name) => !scripts.has(name));
+function scriptLinks(outputs) {
+  const scriptsOf = (...names) => [
+    ...new Set(names.flatMap((name) => withImports(outputs, findOutputFile(outputs, `${name}-`, ".js")))),
+  ];
+  const scripts = scriptsOf("editor", "markdown", "start");
+  const isFurther = (name) => !scripts.includes(name);
+  const serverScripts = scriptsOf("server").filter(isFurther);
+  const siteScripts = scriptsOf("open-kernel", "readers-work", "analysis").filter(isFurther);
   return [
-    ...[...scripts].map((name) => `<link rel="modulepreload" href="${name}" />`),
+    ...scripts.map((name) => `<link rel="modulepreload" href="${name}" />`),
     ...serverScripts.map((name) => `<link rel="modulepreload" href="${name}" data-for="server" />`),
     `<!--site ${siteScripts.map((name) => `<link rel="modulepreload" href="${name}" />`).join(" ")} site-->`,
   ].join("\n      ");
@@ -294,7 +291,7 @@ function indexHtml(outputs) {
     early: findOutputFile(outputs, "early-", ".js"),
     arrive: findOutputFile(outputs, "arrive-", ".js"),
     fonts: fontLinks(outputs),
-    scripts: scriptLinks(outputs, script),
+    scripts: scriptLinks(outputs),
   };
   const html = readFileSync(join(sourceFolder, "index.html"), "utf8");
   return html.replaceAll(/\{\{(\w+)\}\}/g, (_, name) => names[name]);

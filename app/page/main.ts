@@ -14,24 +14,22 @@ function preloadScripts(): void {
   document.head.append(document.querySelector<HTMLTemplateElement>("#scripts")!.content);
 }
 
-/** Starts the kernel's worker, which parses its script on another core during layout. */
-async function startKernel(): Promise<void> {
-  const { prestartKernel } = await import("./client/open-kernel");
-  prestartKernel(`notebooks/${document.documentElement.dataset["chapter"]}.ipynb`);
-}
-
 async function start(): Promise<void> {
   const isPrerendered = document.querySelector("#known") !== null;
   if (isPrerendered) await waitForPaint();
   preloadScripts();
+  // A server has its own kernels and grader, so its pages do not load the tab's.
+  const isSite = document.querySelector('meta[name="distlab-site"]') !== null;
+  const tabKernels = isSite ? await import("./client/open-kernel") : undefined;
   if (isPrerendered) {
+    // The kernel's worker parses its script on another core during layout.
+    tabKernels?.prestartKernel(`notebooks/${document.documentElement.dataset["chapter"]}.ipynb`);
     // Import one at a time, so that input is not blocked by one long task.
-    await startKernel();
     await import("./editor/editor");
     await import("./prose/markdown");
   }
   const { startPage } = await import("./start");
-  await startPage();
+  await startPage(tabKernels?.openSiteKernel);
 }
 
 start().catch((error: unknown) => {

@@ -1,8 +1,7 @@
 /** Renders the page, or hydrates a prerendered chapter. */
 import { h, hydrate, render } from "preact";
 import type { ChapterHydrationData } from "../course/contract";
-import { openKernel } from "./client/open-kernel";
-import { frameAddress, loadServer } from "./client/backend";
+import { frameAddress, loadServer, openServerKernel } from "./client/backend";
 import { isSite } from "./client/site/site";
 import { prepareAnnouncer } from "./announcer";
 import { loadMath } from "./prose/math";
@@ -78,7 +77,7 @@ async function withAnswers(hydrationData: ChapterHydrationData): Promise<Chapter
 /** Loads the reader's progress and predictions. */
 const loadProgressAndPredictions = (): Promise<unknown> => Promise.all([loadCourse(), loadPredictions()]);
 
-export async function startPage(): Promise<void> {
+export async function startPage(openKernel = openServerKernel): Promise<void> {
   setPageEnvironment({ base: serverBaseUrl, frameAddress, openKernel, sanitizeProse, sanitizeHtmlOutput, sanitizeSvg });
   // The page restores each chapter's scroll position itself.
   history.scrollRestoration = "manual";

@@ -3,6 +3,7 @@ import type { ReadersWork } from "../../work/readers-work";
 import { isSite } from "./site/site";
 import { serverBaseUrl } from "./address";
 import type { RequestOptions } from "./address";
+import type { ChapterKernel } from "./kernel";
 
 type ServerModule = typeof import("./server");
 
@@ -13,10 +14,13 @@ export async function loadServer(): Promise<void> {
   if (!isSite) serverModule ??= await import("./server");
 }
 
-export function getServerModule(): ServerModule {
+function getServerModule(): ServerModule {
   if (serverModule === null) throw new Error("loadServer comes first");
   return serverModule;
 }
+
+/** @param path the chapter's notebook */
+export const openServerKernel = (path: string): ChapterKernel => new (getServerModule().SocketKernel)(path, "tslab");
 
 /** JSON in, JSON out; anything but 2xx is a RequestError. Not available on a static site. */
 export async function request(path: string, options: RequestOptions = {}): Promise<unknown> {

@@ -1,7 +1,6 @@
-/** Opens a chapter's kernel: on the server or in this tab. */
+/** Opens kernels in this tab: a chapter's on a static site, and a sandboxed one for code from a link. */
 import { frameWorkerStarter } from "./frame-worker";
 import type { ChapterKernel } from "./kernel";
-import { getServerModule } from "./backend";
 import { chapterCompiler } from "./site/compiler";
 import { compiledCells, isSite, siteFiles } from "./site/site";
 import { whenIdleAfterRun } from "../lazy-render";
@@ -54,14 +53,12 @@ function createTabKernel(path: string): TabKernel {
  * @param path the chapter's notebook
  */
 export function prestartKernel(path: string): void {
-  if (!isSite) return;
   prestarted = { path, kernel: createTabKernel(path) };
   void prestarted.kernel.start();
 }
 
 /** @param path the chapter's notebook */
-export function openKernel(path: string): ChapterKernel {
-  if (!isSite) return new (getServerModule().SocketKernel)(path, "tslab");
+export function openSiteKernel(path: string): ChapterKernel {
   const started = prestarted;
   prestarted = null;
   if (started?.path === path) return started.kernel;

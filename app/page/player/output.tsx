@@ -21,8 +21,7 @@ import { ChangedRunHeader, ChangedRunMenu } from "./changed-run";
 import { announcementOf } from "./changed-run-text";
 import type { PagePlayer } from "./page-player";
 import type { LongRunSource, PlayerHooks, PlayerRuns } from "./runs";
-import { PlayerContextMenu, type TargetClick } from "./context-menu";
-import { WhatIfPanel } from "./what-if-panel";
+import type { TargetClick } from "./context-menu";
 import { isObject } from "../../notebook/json";
 
 const loadCodePanel = (): Promise<typeof import("../lines/player-code-panel")> => import("../lines/player-code-panel");
@@ -105,12 +104,16 @@ function revealIfCutOff(container: HTMLElement, player: PagePlayer): void {
   if (player.bottom - innerHeight >= height / 4) scrollPlayerIntoView(container, player, "top");
 }
 
+/** Set before any player is mounted. */
+let playerParts: typeof import("./page-player");
+
 /** Reads a run's model, and imports the modules that play it. */
 async function loadPlayer(value: Properties["value"]) {
   const [playerModule, { readModel }] = await Promise.all([
     import("./page-player"),
     import("../../../lib/draw/player/model"),
   ]);
+  playerParts = playerModule;
   const model = readModel(value);
   if (typeof model !== "string" && model.picture === "machines") await playerModule.loadMachinesView();
   return [playerModule, model] as const;
@@ -388,7 +391,7 @@ export function PlayerOutput({ value, run, lines, onEvent, actions, children }: 
       >
         {isNarrated(value) ? header : null}
         {offer && whatIf && player ? (
-          <WhatIfPanel offer={offer} whatIf={whatIf} onClose={() => player.focus()} />
+          <playerParts.WhatIfPanel offer={offer} whatIf={whatIf} onClose={() => player.focus()} />
         ) : null}
         {changedRun && whatIf && player ? (
           <ChangedRunMenu changedRun={changedRun} whatIf={whatIf} player={player} />
@@ -398,7 +401,7 @@ export function PlayerOutput({ value, run, lines, onEvent, actions, children }: 
       {playerOrStatus === "waiting" ? <Placeholder value={value}>{children}</Placeholder> : null}
       {playerOrStatus === "failed" ? children : null}
       {whatIf && click && player ? (
-        <PlayerContextMenu
+        <playerParts.PlayerContextMenu
           key={`${click.x} ${click.y}`}
           click={click}
           whatIf={whatIf}

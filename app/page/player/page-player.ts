@@ -27,7 +27,9 @@ import { StepFigure } from "./step-figure";
 import { Story } from "./story";
 import { hitTest, type TargetHit } from "./hit-testing";
 
+export { PlayerContextMenu } from "./context-menu";
 export { loadMachinesView } from "./view-switch";
+export { WhatIfPanel } from "./what-if-panel";
 
 const isPresenting = (): boolean => document.querySelector("[data-presenting]") !== null;
 

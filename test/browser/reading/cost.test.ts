@@ -41,7 +41,7 @@ describe("the download", () => {
     course.remove();
   });
 
-  test("is under 450 kB in gzip, 60 kB for formulas, and under 1 MB with a chart", async () => {
+  test("is under 450 kB in gzip, 60 kB for formulas, and under 1 MB with a chart", { tags: "sample" }, async () => {
     const context = await newContext(browser, server);
     const page = await context.newPage();
     const bytes = await countBytes(page, server);

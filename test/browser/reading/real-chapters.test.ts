@@ -20,6 +20,10 @@ test("Run all of a chapter: every cell ends well, and nothing goes wrong in the 
 describe("in the chapter on elections", () => {
   test("figure 16 is drawn as a chart", async () => {
     const { page } = await open(context, server, election);
+    // Without its output, folded code is one line, which has no Run button.
+    await cellOf(page, "figure-16")
+      .getByRole("button", { name: /Crash the leader/ })
+      .click();
     await run(page, "figure-16");
     await cellOf(page, "figure-16").locator(".chart-place svg").waitFor();
     const lines = cellOf(page, "figure-16").locator(".chart-place svg .mark-line path[stroke]");

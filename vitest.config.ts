@@ -7,16 +7,23 @@ import type { Plugin, TestUserConfig } from "vitest/config";
 
 const library = join(import.meta.dirname, "lib");
 
-/** Takes the library's modules from its build, which Node loads much faster than vitest transforms the sources. */
+/** The first of these files of the library that exists. Vite's ids have forward slashes on Windows too. */
+const firstOf = (...files: string[]): string | undefined =>
+  files.map((file) => join(library, file).replaceAll("\\", "/")).find(existsSync);
+
+/**
+ * Takes the library's modules from its build, which Node loads much faster than vitest transforms the sources.
+ * `npm run release` makes its samples in a folder without a build.
+ */
 const builtLibrary: Plugin = {
   name: "built-library",
   enforce: "pre",
   resolveId(id, importer) {
-    if (id === "distlab") return join(library, "dist/index.js");
+    if (id === "distlab") return firstOf("dist/index.js", "index.ts");
     if (importer === undefined || !id.startsWith(".")) return undefined;
     const path = relative(library, resolve(dirname(importer), id));
     if (path.startsWith("..")) return undefined;
-    return [`${path}.js`, `${path}/index.js`].map((file) => join(library, "dist", file)).find(existsSync);
+    return firstOf(`dist/${path}.js`, `dist/${path}/index.js`);
   },
 };
 

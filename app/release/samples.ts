@@ -1,16 +1,14 @@
 /** Records samples of stored data, which the release's own code makes. */
 import { execFileSync } from "node:child_process";
-import { cpSync, existsSync, rmSync, symlinkSync } from "node:fs";
+import { cpSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { samplesFolder } from "./files";
 
-const sampler = "test/programs/work/make-samples.test.ts";
+/** Without its folder, which differs between releases. */
+const sampler = "make-samples.test.ts";
 
 /** @param tree a temporary folder with the release's files */
 export function recordSamples(root: string, tree: string, format: number): void {
-  // Format version 5 is older than the sampler.
-  for (const path of [sampler, "test/support/evaluate.ts"])
-    if (!existsSync(join(tree, path))) cpSync(join(root, path), join(tree, path));
   symlinkSync(join(root, "node_modules"), join(tree, "node_modules"), "junction");
   const samples = join(tree, "samples");
   execFileSync(process.execPath, [join(root, "node_modules/vitest/vitest.mjs"), "run", sampler, "--silent"], {

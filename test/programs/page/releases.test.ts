@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { codeVersionOf } from "../../../app/course/released-chapters";
+import { codeVersionOf, followAnchor } from "../../../app/course/released-chapters";
 import { readNotebook, type Notebook } from "../../../app/notebook/notebook";
 import { encodeLink } from "../../../app/page/model/link";
 import { parseLinkAddress } from "../../../app/page/model/link-address";
@@ -75,9 +75,12 @@ test("a new link finds its release by its code, and a teacher's own chapter is n
 });
 
 test("a place that is gone leads to its successor, or near to where it was", () => {
+  // Later releases have other cells around these.
+  const records = read("app/course/released-chapters.json");
+  const upToFifth = { ...records, releases: records.releases.slice(0, 5) };
   const at = (anchor: string, ...cells: object[]) => {
     const now = readNotebook({ nbformat: 4, cells: [{ id: "title" }, ...cells] });
-    return cellAtAnchor("05-two-generals", anchor, now);
+    return followAnchor(upToFifth, "05-two-generals", anchor, now)?.cell ?? null;
   };
   const [first, second] = fifth.cells.map(({ id, source }) => ({ id, source }));
   expect(at(`cell-${second!.id}`, first!)).toBe(first!.id);

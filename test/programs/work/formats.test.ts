@@ -5,6 +5,9 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { ChapterCopies } from "../../../app/work/disk/chapter-copies";
 import { DiskStore } from "../../../app/work/disk/disk-store";
+import { problemIn } from "../../../lib/problems/link";
+import { roundDrawing } from "../../../lib/problems/practise";
+import { mark, readProblem } from "../../../lib/problems/problem";
 import { formatsFrom } from "../../formats/versions";
 import { id, path, workIn } from "./stores";
 
@@ -50,3 +53,33 @@ test.each(formatsFrom(2))(
     ]);
   },
 );
+
+test.each(formatsFrom(7))("format %i: practice, and a hint that was opened out of order", async (format) => {
+  const learner = copyOf(`${format}/learner`);
+  const { attempts, records } = workIn(new DiskStore({ course: learner, learner }));
+  expect((await attempts.state("05-two-generals/idempotent-receiver")).hints).toEqual(["Look again."]);
+  const { id: kind, given, answer } = (await records.practiceAttempts())[0]!;
+  expect(mark(readProblem({ kind, given }), answer).isRight).toBe(true);
+});
+
+test.each(formatsFrom(7))("format %i: a cell that both sides have edited is merged by lines", async (format) => {
+  const [course, learner] = [copyOf(`${format}/course`), copyOf(`${format}/learner`)];
+  const edit = (folder: string, source: string) => {
+    const file = join(folder, "notebooks/05-two-generals.ipynb");
+    writeFileSync(file, readFileSync(file, "utf8").replace('"2 + 2"', JSON.stringify(source)));
+  };
+  edit(course, "// above\n2 + 2");
+  edit(join(learner, ".distlab"), "2 + 2\n// below");
+  const copy = await new ChapterCopies({ course, learner }).refresh("05-two-generals.ipynb");
+  const { source } = JSON.parse(readFileSync(copy!, "utf8")).cells.at(-1);
+  expect([source].flat().join("")).toBe("// above\n2 + 2\n// below");
+});
+
+test.each(formatsFrom(7))("format %i: links to problems, and answers in a cell, stay right", (format) => {
+  const rounds = JSON.parse(readFileSync(join(formats, `${format}/problems.json`), "utf8"));
+  expect(rounds.length).toBeGreaterThan(10);
+  for (const { id: kind, links, answers } of rounds) {
+    expect(links.map((link: string) => mark(problemIn(link), []).right)).toEqual(answers);
+    expect(String(roundDrawing(kind, { answers })), kind).toContain(`solved ${links.length} of ${links.length}.`);
+  }
+});

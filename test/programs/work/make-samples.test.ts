@@ -1,5 +1,5 @@
 /**
- * Makes the samples of what this code stores: a learner's folder, a saved file, entries of localStorage, and links.
+ * Makes the samples of what this code stores: a learner's folder, a saved file, localStorage, links and problems.
  * `npm run release` runs it in the release's own files, and names the folder in DISTLAB_SAMPLES. It also runs as a test,
  * so that it still works on the day of a release.
  */
@@ -14,6 +14,9 @@ import { buildLinkPayload, selfContainedCells } from "../../../app/page/model/sh
 import { ChapterCopies } from "../../../app/work/disk/chapter-copies";
 import { DiskStore } from "../../../app/work/disk/disk-store";
 import type { Store } from "../../../app/work/store";
+import { kinds } from "../../../lib/problems/kinds";
+import { fragmentOf } from "../../../lib/problems/link";
+import { kindOf, mark, roundOf } from "../../../lib/problems/problem";
 import { answerRequest } from "../../../lib/what-if";
 import { playerOf } from "../../support/evaluate";
 import { keepFiles } from "../site/reader/databases";
@@ -42,7 +45,7 @@ const notebookWith = (source: string, metadata: object = { distlab: { id: chapte
   ],
 });
 
-/** Answers an exercise twice, opens its hint and its solution, reads a chapter and predicts. */
+/** Answers an exercise twice, opens hints and a solution, reads a chapter, predicts and practises. */
 async function work(store: Store): Promise<void> {
   const exercise = course({ maxScore: 10 });
   const check = (which: string) => exercise.check(which, "!".repeat(10));
@@ -56,6 +59,10 @@ async function work(store: Store): Promise<void> {
   await attempts.check(id, undefined);
   await records.changeProgress(chapter, { cell: "second", ran: ["first-run", "second"] });
   await records.predict(`${chapter}/x`, { answer: "never", confidence: 0.8 });
+  await attempts.hint(`${chapter}/idempotent-receiver`, false, { hintOrder: [2] });
+  const problem = roundOf(kindOf(`${chapter}/retries`), 1)[0]!;
+  const answered = { answer: mark(problem, []).right, isRight: true, isInRound: true, at: new Date().toISOString() };
+  await records.addPracticeAttempt({ id: problem.kind, given: problem.given, ...answered });
   await store.write("notebooks/my-notes.ipynb", JSON.stringify(notebookWith("1", {})));
 }
 
@@ -89,6 +96,7 @@ test("a site's saved file, and its reading position and route in localStorage", 
     cell: "second",
     below: -45,
   });
+  (await load("../../../app/page/state/course/failures")).recordPrevented("a-failure");
   const text: string = await (await reader.createWorkFile()).text();
   vi.unstubAllGlobals();
   write("distlab-work.json", text);
@@ -136,4 +144,13 @@ test("links to the first runs of the first chapters", { timeout: 120_000 }, asyn
     if (links.length < (kept === undefined ? 3 : 18)) links.push(...(await linksTo(name)));
   write("links.json", `[\n${links.map((link) => JSON.stringify(link)).join(",\n")}\n]\n`);
   expect(links).not.toEqual([]);
+});
+
+test("the first round of each kind of problem, as links and right answers", () => {
+  const rounds = (kept === undefined ? kinds.slice(0, 2) : kinds).map((kind) => {
+    const round = roundOf(kind, 1);
+    return { id: kind.id, links: round.map(fragmentOf), answers: round.map((problem) => mark(problem, []).right) };
+  });
+  write("problems.json", `[\n${rounds.map((round) => JSON.stringify(round)).join(",\n")}\n]\n`);
+  expect(rounds[0]!.links[0]).toMatch(/^problem-/);
 });

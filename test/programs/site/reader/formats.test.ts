@@ -78,3 +78,13 @@ test.each(formatsFrom(5))(
     expect(localStorage.getItem("distlab:evening")).not.toMatch(/\d/);
   },
 );
+
+test.each(formatsFrom(7))("the practice and the prevented failures of format %i stay", async (format) => {
+  keepFiles();
+  Object.assign(localStorage, await sample(format, "places"));
+  const reader = await newReader();
+  await reader.importWorkText(JSON.stringify(await sample(format, "distlab-work")));
+  expect(await reader.practiceAttempts()).toMatchObject([{ id: "05-two-generals/retries", isRight: true }]);
+  const { preventedFailures } = await import("../../../../app/page/state/course/failures");
+  expect(preventedFailures()).toEqual(["a-failure"]);
+});

@@ -32,12 +32,19 @@ function readSet(name, end) {
   if (end === "skipped") return void leftOut.add(`${name}: the whole set, which cannot run here`);
   const path = join(folder, `${name}.json`);
   if (!existsSync(path)) return fail(`${name}: ended without a report`);
-  const { numPassedTests, numFailedTests, testResults, skipped = [] } = JSON.parse(readFileSync(path, "utf8"));
+  const {
+    numPassedTests,
+    numFailedTests,
+    testResults,
+    skipped = [],
+    unhandled = [],
+  } = JSON.parse(readFileSync(path, "utf8"));
   const before = count.failed;
   count.passed += numPassedTests;
   count.failed += numFailedTests;
   for (const file of testResults) readFileOfTests(name, file);
   for (const what of skipped) leftOut.add(`${name}: ${what}`);
+  for (const error of unhandled) fail(`${name}: ${error.name ?? "outside its files"}: ${error.message}`);
   if (end !== "0" && count.failed === before) fail(`${name}: ended with ${end} although none of its tests failed`);
 }
 

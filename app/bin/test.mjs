@@ -5,44 +5,17 @@ import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { root, setUp } from "./setup.mjs";
-import { filesNamed, filesWith, quickPaths, selections, sets, targetsOf } from "./test-sets.mjs";
+import { planOf, selections, targetsOf } from "./test-sets.mjs";
 
-// `--project browser` means the same as `browser`.
-const args = process.argv.slice(2).filter((arg) => arg !== "--project");
-const selectionFlags = Object.keys(selections).map((name) => `--${name}`);
-const takesValue = /^(?:-t|--(?:testNamePattern|exclude|maxWorkers|reporter|shard|bail|testTimeout))$/;
-const isName = (arg, index) => !arg.startsWith("-") && !takesValue.test(args[index - 1] ?? "");
-const names = args.filter(isName);
-const vitestArgs = args.filter((arg, index) => !isName(arg, index) && ![...selectionFlags, "--search"].includes(arg));
-// Tests with fixed seeds then search for failing ones: test/search/search.ts.
-if (args.includes("--search")) process.env.DISTLAB_SOAK = "1";
+const args = process.argv.slice(2);
 
-function chooseSelection() {
-  const flag = args.findLast((arg) => selectionFlags.includes(arg));
-  if (flag !== undefined) return flag.slice(2);
-  if (names.length === 0) return "quick";
-  return names.every((name) => name.endsWith(".test.ts")) ? "all" : "change";
-}
-
-function refuse(message) {
-  console.error(message);
-  process.exit(2);
-}
-
-function chooseFiles(selection) {
-  const unknown = names.find((name) => filesNamed(name).length === 0);
-  if (unknown !== undefined)
-    refuse(`"${unknown}" is no set, and no part of a test file's path. The sets are: ${sets.join(", ")}.`);
-  const defaults = selection === "quick" ? quickPaths : sets;
-  // Paths narrow a set, so that `npm run test:browser -- practice` runs only those files.
-  const [ofSets, ofPaths] = [true, false].map((isSet) =>
-    names.filter((name) => sets.includes(name) === isSet).flatMap(filesNamed),
-  );
-  const named =
-    ofSets.length > 0 && ofPaths.length > 0 ? ofPaths.filter((path) => ofSets.includes(path)) : [...ofSets, ...ofPaths];
-  const files = filesWith(selection, [...new Set(names.length > 0 ? named : defaults.flatMap(filesNamed))]);
-  if (files.length === 0) refuse(`No case of ${names.join(", ")} is selected. Add --all to run every case.`);
-  return files;
+function planOrExit() {
+  try {
+    return planOf(args);
+  } catch (error) {
+    console.error(error.message);
+    return process.exit(2);
+  }
 }
 
 /** The script of a package's executable. The wrapper in node_modules/.bin needs a shell, and differs on Windows. */
@@ -71,8 +44,8 @@ function checkStyleAndTypes() {
 
 function optionsFor(selection, files) {
   const options = ["--reporter=./test/support/progress.mjs"];
-  const [report, { filter }] = [process.env.DISTLAB_TEST_REPORT, selections[selection]];
-  if (report) options.push("--reporter=json", `--outputFile.json=${report}`);
+  const { filter } = selections[selection];
+  if (process.env.DISTLAB_TEST_REPORT) options.push("--reporter=./test/support/json-report.mjs");
   if (filter) options.push(`--tagsFilter=${filter}`);
   // Vitest would leave one core free, which is half of a machine with two. Tests of programs and pages spend part of
   // their time waiting, and one more worker fills those pauses.
@@ -82,8 +55,9 @@ function optionsFor(selection, files) {
   return options;
 }
 
-const selection = chooseSelection();
-const files = chooseFiles(selection);
+const { selection, files, isSearch, vitestArgs } = planOrExit();
+// Tests with fixed seeds then search for failing ones: test/search/search.ts.
+if (isSearch) process.env.DISTLAB_SOAK = "1";
 setUp(targetsOf(files));
 if (args.length === 0) checkStyleAndTypes();
-runStep("The tests", scriptOf("vitest"), ["run", ...files, ...optionsFor(selection, files), ...vitestArgs]);
+runStep("The tests", scriptOf("vitest"), ["run", ...optionsFor(selection, files), ...vitestArgs]);

@@ -1,6 +1,6 @@
 /** Every test runs somewhere, and CI counts what ran. */
 import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
@@ -11,15 +11,12 @@ import { ownFiles } from "./tidy/source";
 const root = join(import.meta.dirname, "../..");
 
 const read = (path: string): string => readFileSync(join(root, path), "utf8");
-const { filesNamed, filesWith, sets, targetsOf } = await import(join(root, "app/bin/test-sets.mjs"));
+const { filesNamed, filesWith, planOf, sets, targetsOf } = await import(join(root, "app/bin/test-sets.mjs"));
 const rows = [...read(".ci/sets").matchAll(/^\w.*/gm)].map(([line]) => line.split(/ +/));
 
-/** The test files that the rows of a group name. */
+/** The test files that the rows of a group load. */
 const filesOf = (group: string): string[] =>
-  rows
-    .filter((row) => row[0] === group && row[2] === "test")
-    .flatMap((row) => row.slice(4).filter((arg) => !arg.startsWith("-")))
-    .flatMap(filesNamed);
+  rows.filter((row) => row[0] === group && row[2] === "test").flatMap((row) => planOf(row.slice(4)).files);
 
 test("every test file belongs to a set that .ci/run runs", () => {
   // The template's test belongs to the projects that `distlab new` makes, and the others are run by hand.
@@ -27,24 +24,25 @@ test("every test file belongs to a set that .ci/run runs", () => {
     !/^(?:app\/cli\/template|test\/(?:support\/pictures|search|formats))/.test(path);
   const tests = ownFiles(root).filter((path) => /\.(?:test|spec)\.\w+$/.test(path) && isOurs(path));
   expect(tests.length).toBeGreaterThan(300);
-  const run = filesOf("change");
+  const run = [...filesOf("change"), ...filesOf("release")];
   expect(tests.filter((path) => !run.includes(path))).toEqual([]);
 });
 
-test("every file with cases for a release belongs to a piece", () => {
-  const files = filesWith("release", sets.flatMap(filesNamed)) as string[];
+test("every file with cases for a release belongs to exactly one piece", () => {
+  // These two only write about the tag.
+  const files = (filesWith("release", sets.flatMap(filesNamed)) as string[]).filter(
+    (path) => !/^test\/repository\/(?:automation|runner)\./.test(path),
+  );
   expect(files.length).toBeGreaterThan(50);
-  const run = [...filesOf("release"), "test/repository/automation.test.ts"];
-  expect(files.filter((path) => !run.includes(path))).toEqual([]);
+  expect(filesOf("release").toSorted()).toEqual(files.toSorted());
 });
 
-test("every npm script of tests names files that exist", () => {
+test("every npm script of tests selects files", () => {
   const commands = Object.values<string>(JSON.parse(read("package.json")).scripts).filter((one) =>
     one.includes("test.mjs"),
   );
-  const names = commands.flatMap((command) => command.split(" ").slice(2)).filter((arg) => !arg.startsWith("-"));
-  expect(names).toContain("browser");
-  expect(names.filter((name) => filesNamed(name).length === 0)).toEqual([]);
+  expect(commands.length).toBeGreaterThan(10);
+  for (const command of commands) expect(planOf(command.split(" ").slice(2)).files).not.toEqual([]);
 });
 
 test("a pull request runs the group for each change, and the night runs every group", () => {
@@ -101,15 +99,17 @@ function standIn(table: string, npm: string) {
     cpSync(join(root, path), join(folder, path));
   write(".ci/sets", table);
   write(".ci/passed", "# Passed\n");
+  write("b.test.ts", "");
   write("dpkg", "#!/bin/sh\n");
   write("npm", `#!/bin/sh\nshift 2\necho "ran $*"\n${npm}`);
-  const commit = "git init -q && git add . && git -c user.name=a -c user.email=a@b commit -qm a";
-  execFileSync("sh", ["-c", commit], { cwd: folder });
+  const script = "git init -q && git add . && git -c user.name=a -c user.email=a@b commit -qm a";
+  const commit = () => execFileSync("sh", ["-c", script], { cwd: folder });
+  commit();
   const run = (args = "") => {
     const command = `export RUN=$$ PATH="$PWD:$PATH" TMPDIR="$PWD"; exec .ci/run ${args}`;
     return String(spawnSync("sh", ["-c", command], { cwd: folder }).stdout).match(/(?<=^ran ).+|^\d+ passed.*/gm);
   };
-  return { folder, run, write };
+  return { folder, run, write, commit };
 }
 
 test.runIf(process.platform === "linux")("a release waits for every piece, and only failed files run again", () => {
@@ -127,6 +127,44 @@ echo '{ "numPassedTests": 1, "numFailedTests": 0, "testResults": ['"$file"'] }' 
   expect(testRecord(folder, [])).toContain("two: passed at");
   forgetPassedPieces(folder);
   expect(() => testRecord(folder, [])).toThrow("release: one, two.");
+});
+
+describe.runIf(process.platform === "linux")("a row", () => {
+  function piece(report: object, status: number) {
+    const json = JSON.stringify({ numPassedTests: 0, numFailedTests: 0, testResults: [], ...report });
+    const repository = standIn("release one one\n", `echo '${json}' >"$DISTLAB_TEST_REPORT"; exit ${status}`);
+    repository.run("--release");
+    return repository;
+  }
+  const testResults = [{ name: "b.test.ts", status: "failed", assertionResults: [] }];
+
+  test("that skipped everything has not passed", () => {
+    expect(() => testRecord(piece({ skipped: ["no etcd"] }, 0).folder, [])).toThrow("release: one.");
+  });
+
+  test("runs whole again after an error outside its files", () => {
+    const { run } = piece({ testResults, unhandled: [{ message: "a worker died" }] }, 1);
+    expect(run("--release")).toEqual(["one", "0 passed, 2 failed"]);
+  });
+
+  test("runs whole again when a failed file is gone", () => {
+    const { folder, run, commit } = piece({ testResults }, 1);
+    rmSync(join(folder, "b.test.ts"));
+    commit();
+    expect(run("--release")).toContain("one");
+  });
+
+  test("runs whole again after a release that left it out", () => {
+    const { folder, run, write } = piece({ testResults }, 1);
+    mkdirSync(join(folder, "app/course"), { recursive: true });
+    write("app/course/released-chapters.json", "{}");
+    expect(run("--release")).toContain("one");
+  });
+
+  test.each([0, 1])("of lint alone counts as one test, with the exit code %i", (code) => {
+    const { run } = standIn("change lint lint\n", `exit ${code}`);
+    expect(run("lint")).toEqual(["lint", `${1 - code} passed, ${code} failed`]);
+  });
 });
 
 describe.runIf(process.platform === "linux")("a run of CI that was cut short", () => {

@@ -1,20 +1,38 @@
 /**
- * Vitest's own report, with two changes. In a log, it says how far the run is. And it leaves out the cases that the
- * run did not select, so that "skipped" means only "cannot run on this machine".
+ * Vitest's own report, with three changes. In a log, it says how far the run is. It leaves out the cases that the run
+ * did not select, so that "skipped" means only "cannot run on this machine". And it fails a run that selected no case,
+ * or that met a case which its own selection would miss.
  */
+import { readFileSync } from "node:fs";
 import { DefaultReporter } from "vitest/node";
 import { selections } from "../../app/bin/test-sets.mjs";
 
 /** One line for each tenth of the files. */
 const parts = 10;
 
+/** The name that `-t` is matched against. */
+const nameOf = (task) => (task.suite ? `${nameOf(task.suite)} ${task.name}` : task.name);
+
 /** Removes the unselected cases from a file or a group. The other reporters read the same objects. */
 function keepSelected(suite, takes) {
   suite.tasks = suite.tasks.filter((task) => {
-    if (task.type === "test") return task.mode !== "skip" || takes(task.tags ?? []);
+    if (task.type === "test") return task.mode !== "skip" || takes(task);
     keepSelected(task, takes);
     return task.mode !== "skip" || task.tasks.length > 0;
   });
+}
+
+/** Fails a file with a case whose tags cannot be seen in the file's text, such as an imported one. */
+function refuseHiddenCases(file) {
+  const [text, tests] = [readFileSync(file.moduleId, "utf8"), [...file.children.allTests()]];
+  for (const [name, { takes, mayHave }] of Object.entries(selections)) {
+    const hidden = mayHave(text) ? undefined : tests.find(({ tags }) => takes(tags));
+    if (hidden === undefined) continue;
+    const message = `--${name} would miss "${hidden.fullName}": this file does not name its tags (${hidden.tags}).`;
+    const errors = [...(file.task.result?.errors ?? []), { name: "Error", message }];
+    file.task.result = { ...file.task.result, state: "fail", errors };
+    return;
+  }
 }
 
 const hasCases = (file) => file.tasks.length > 0 || file.result?.state === "fail";
@@ -31,8 +49,10 @@ export default class ProgressReporter extends DefaultReporter {
   }
 
   onTestModuleEnd(file) {
-    const selection = Object.values(selections).find(({ filter }) => filter === this.ctx.config.tagsFilter?.[0]);
-    if (selection !== undefined) keepSelected(file.task, selection.takes);
+    refuseHiddenCases(file);
+    const { tagsFilter, testNamePattern } = this.ctx.config;
+    const { takes } = Object.values(selections).find(({ filter }) => filter === tagsFilter?.[0]) ?? selections.all;
+    keepSelected(file.task, (task) => takes(task.tags ?? []) && (testNamePattern?.test(nameOf(task)) ?? true));
     super.onTestModuleEnd(file);
     this.#ended += 1;
     if (!file.ok()) this.#failed += 1;
@@ -53,5 +73,8 @@ export default class ProgressReporter extends DefaultReporter {
 
   reportTestSummary(files, ...rest) {
     super.reportTestSummary(files.filter(hasCases), ...rest);
+    if (files.some(hasCases)) return;
+    this.error("No case was selected. Check the pattern after -t, or add --all.");
+    process.exitCode = 1;
   }
 }

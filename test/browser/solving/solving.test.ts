@@ -8,9 +8,10 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { readMutant } from "../../../app/grade/mutants/read";
 import { copyOfTheCourse } from "../support/course";
 import { cellOf, newContext, open, poll } from "../support/harness";
-import { keepsWork } from "../support/place";
+import { hasServer, keepsWork } from "../support/place";
 import { touchPlayer } from "../support/player-parts";
 import { browser, course, server, useCourse } from "../support/session";
+import { sampledIf } from "../../support/sample";
 
 const repository = fileURLToPath(new URL("../../..", import.meta.url));
 const chapter = "05-two-generals";
@@ -82,7 +83,7 @@ async function nothingForAxe(page: Page): Promise<void> {
 describe("an exercise in the page", () => {
   test(
     "is solved from the stub to full points, through a wrong answer, a hint and a failing run",
-    { tags: "sample" },
+    sampledIf(hasServer),
     async () => {
       const { page, faults } = await open(context, server, chapter);
       expect(read(`test/exercises/${id}.ts`)).toBe(stub);

@@ -29,7 +29,7 @@ export function useCourse(make: () => CourseFolder, { graded = false } = {}): vo
     server = await serve(course, graded);
   });
   afterAll(async () => {
-    await Promise.all(browser.contexts().map((open) => open.close()));
+    await Promise.all(browser?.contexts().map((open) => open.close()) ?? []);
     await server?.close();
     course?.remove();
   });

@@ -1,0 +1,36 @@
+// Other names that `npm test` accepts for its projects and paths.
+
+/** The paths of each `--project NAME` that is no folder of that name. */
+export const pathsByProject = {
+  unit: ["library", "repository", "test/grading/answers/", "test/notebooks/content/", "programs"],
+  isolated: ["programs/page/state/", "programs/site/", "programs/work/", "course/same-path"],
+  processes: ["programs", "test/grading/class/"],
+  seeds: ["under-attack", "raft-hour", "programs/page/state/", "work/term"],
+};
+
+/** Folders below test/. The first match wins. */
+const foldersByAlias = {
+  "app/grade": "grading/class",
+  app: "programs",
+  chapters: "notebooks/content",
+  grade: "grading/answers",
+  release: "notebooks/releases",
+  soak: "search",
+  "full/commands": "programs/commands",
+  "full/edits": "notebooks/runs",
+  "full/grading": "grading/commands",
+  "full/first-releases": "notebooks/releases",
+  "full/last-releases": "notebooks/releases",
+  "full/site": "browser/site",
+};
+
+/** What to look for, in this order, if no test file's path contains `path`. */
+export function aliasesOf(path) {
+  const rest = path.replace(/^test\//, "");
+  const alias = Object.keys(foldersByAlias).find((folder) => `${rest}/`.startsWith(`${folder}/`));
+  return [
+    ...(alias === undefined ? [] : [`test/${rest.replace(alias, foldersByAlias[alias])}`]),
+    `/${rest.replace(/^full\b[/*]*/, "")}`,
+    ...(rest.endsWith(".test.ts") ? [`/${rest.split("/").at(-1)}`] : []),
+  ];
+}

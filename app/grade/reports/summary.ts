@@ -87,8 +87,8 @@ function mistakesOf(
 ): ClassSummary["exercises"][number]["mistakes"] {
   const learnersByMistake = new Map<string, string[]>();
   for (const { learner, exercise } of answers) {
-    // An answer with no points cannot be matched to a particular mistake.
-    if (exercise.passed || exercise.score === 0) continue;
+    // An answer with no points or with unjudged checks cannot be matched to a particular mistake.
+    if (exercise.passed || exercise.score === 0 || exercise.unjudged) continue;
     for (const mistake of matchingMistakes(exercise, knownMistakes)) {
       learnersByMistake.set(mistake, [...(learnersByMistake.get(mistake) ?? []), learner]);
     }

@@ -37,8 +37,9 @@ export function applyTeacherInputs(batch: Batch, inputs: TeacherInputs): Matched
   const ids = batch.results.flatMap(({ exercises }) => exercises.map(({ id }) => id));
   const ownersOf = createOwnerFinder(people, { ids, ...(corrections && { corrected: corrections.ownersOf }) });
   const hasRoster = roster !== undefined;
+  const isAnyLeftOut = batch.results.some(({ learner }) => corrections?.ownersOf(learner)?.length === 0);
   const matchedBatch: MatchedBatch =
-    people.length === 0 && !hasRoster
+    people.length === 0 && !hasRoster && !isAnyLeftOut
       ? { ...batch, unassigned: [], personOf: new Map(), groupWork: new Map() }
       : matchToRoster(batch, { people, isComplete: hasRoster, ownersOf });
   const marks = inputs.marks.filter(({ points, comment }) => points !== 0 || comment !== "");
@@ -107,7 +108,9 @@ function matchEntries<Entry extends { readonly learner: string }>(
   const peopleOf = (learner: string): readonly Person[] => {
     // Do not look up a group's submission as a person: its name may contain a single learner's name or id.
     const matches = groups.has(learner) ? [] : find(learner);
-    return matches.length > 0 ? matches.slice(0, matches.length === 1 ? 1 : 0) : ownersOf(learner).people;
+    if (matches.length > 0) return matches.length === 1 ? matches : [];
+    const owners = ownersOf(learner);
+    return owners.kind === "unclear" ? [] : owners.people;
   };
   const byName = new Map(results.map((result) => [result.learner, result]));
   const resultsOf = ({ learner }: Entry): readonly SubmissionResult[] => {
@@ -174,6 +177,6 @@ export function parseDeadline(text: string): number | undefined {
   return isCalendarDay && !Number.isNaN(parsed) ? parsed : undefined;
 }
 
-/** The grade: the score plus manual points, at least 0. */
+/** The grade: the score plus manual points, at least 0. It is rounded, since 3 - 2.3 is 0.7000000000000002. */
 export const totalOf = ({ score, byHand }: Pick<SubmissionResult, "score" | "byHand">): number =>
-  Math.max(0, score + (byHand?.points ?? 0));
+  Math.max(0, Number((score + (byHand?.points ?? 0)).toFixed(10)));

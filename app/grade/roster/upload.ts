@@ -1,5 +1,5 @@
 /** Writes the files to upload to the learning platform: `gradebook.csv` and `feedback.zip`. */
-import { lstat, readdir, readFile, rename } from "node:fs/promises";
+import { lstat, readFile, rename } from "node:fs/promises";
 import { join } from "node:path";
 import type { SubmissionResult } from "../../../lib/grade/result";
 import { errorCode, writeAtomically } from "../../work/disk/files";
@@ -8,8 +8,10 @@ import type { Batch } from "../batch";
 import { feedbackHtml } from "../reports/feedback";
 import { abbreviateList } from "../submissions/answers";
 import { archiveSource } from "../submissions/archive";
+import { folderSource, limits } from "../submissions/listing";
+import type { FolderEntry, FolderSource } from "../submissions/listing";
 import { fileKind } from "../submissions/names";
-import { parsePlatformName } from "../submissions/platforms";
+import { isPlatformDownload, parsePlatformName } from "../submissions/platforms";
 import { zipOf } from "../zip";
 import { gradebookOf } from "./gradebook";
 import type { MatchedBatch } from "./matching";
@@ -118,13 +120,30 @@ async function renameStaleGradebook(outputFolder: string, reason: string): Promi
 /** The file names in a platform's download. The platform matches feedback by these names. */
 async function downloadedNamesAt(path: string): Promise<readonly string[]> {
   try {
-    if ((await lstat(path)).isDirectory()) return await readdir(path);
+    if ((await lstat(path)).isDirectory()) return await downloadedNamesIn(folderSource(path));
     if (fileKind(path) !== "archive") return [path.split("/").at(-1) ?? ""];
-    return (await (await archiveSource(await readFile(path)))("")).map(({ name }) => name);
+    return await downloadedNamesIn(await archiveSource(await readFile(path)));
   } catch {
     // The reports already mention the unreadable path.
     return [];
   }
+}
+
+/** The names in a folder or archive, and those in each download that lies in it, packed or unpacked. */
+async function downloadedNamesIn(source: FolderSource): Promise<readonly string[]> {
+  const contentsOf = async ({ name, kind, open }: FolderEntry): Promise<readonly FolderEntry[]> => {
+    if (kind === "folder") return await source(name);
+    if (kind !== "file" || fileKind(name) !== "archive") return [];
+    const archive = await archiveSource((await open(limits.archiveBytes)).bytes);
+    return await archive("");
+  };
+  const names: (readonly string[])[] = [];
+  for (const entry of await source("")) {
+    const contents = parsePlatformName(entry.name) === undefined ? await contentsOf(entry).catch(() => []) : [];
+    const innerNames = contents.map(({ name }) => name);
+    names.push(isPlatformDownload(innerNames) ? innerNames : [entry.name]);
+  }
+  return names.flat();
 }
 
 /**

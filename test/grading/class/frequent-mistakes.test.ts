@@ -30,3 +30,18 @@ test("an unjudged check is no mistake, but a failure beside it is", () => {
     { mistake: `“${failed.name}” fails`, check: failed.name },
   ]);
 });
+
+test("the three most frequent mistakes are listed, each with its shortest run that has a diagram", () => {
+  const blank = grading.exerciseResult(greeter, []);
+  const answers = ["a1", "b5", "b4", "c1", "c7", "c3", "c9", "d2", "d6", "d8"].map((learner) => {
+    const size = Number(learner[1]);
+    const run = { sentence: "", lines: [], size, diagram: size === 1 ? "" : "drawn" };
+    return { learner, exercise: { ...blank, title: learner[0]!, score: 1, checks: [{ ...blank.checks[0]!, run }] } };
+  });
+  const found = frequentMistakes(answers, ({ title }) => [title, "a worse match"]);
+  expect(found.map(({ mistake, learners, run }) => [mistake, learners.length, run!.size])).toEqual([
+    ["c", 4, 3],
+    ["d", 3, 2],
+    ["b", 2, 4],
+  ]);
+});

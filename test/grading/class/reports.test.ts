@@ -1,5 +1,5 @@
 /** Reports, against the documentation of the formats that they are in. */
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -125,6 +125,7 @@ describe("a learner's page", () => {
   beforeAll(async () => {
     mkdirSync(join(place, "in", "Dan", "05-two-generals"), { recursive: true });
     writeFileSync(join(place, "in", "Dan", `${id}.ts`), readMutant(root, id, "id-alone").source);
+    cpSync(join(place, "in", "Dan"), join(place, "in", "Fay"), { recursive: true });
     const real = await gradeBatch({
       root,
       paths: [join(place, "in")],
@@ -150,6 +151,10 @@ describe("a learner's page", () => {
     expect(html).toContain(cell.replaceAll('"', "&quot;"));
   });
 
+  it("has the learner's own seeds, also if another learner has the same answer", () => {
+    expect(page("learners/Fay/feedback.md")).toContain(`seedOffset: ${seedOffsetOf("autumn", "Fay")} `);
+  });
+
   it("says once that an exercise was not handed in, and every report says which", () => {
     expect(page("learners/Dan/feedback.md").match(/nothing was handed in/g)).toHaveLength(1);
     expect(page("learners/Dan/feedback.html").match(/nothing was handed in/g)).toHaveLength(1);
@@ -165,7 +170,7 @@ describe("a learner's page", () => {
       }
     ).exercises;
     expect([missing!.handedIn, missing!.checks.filter(({ failed }) => failed > 0)]).toEqual([0, []]);
-    expect(answered!.handedIn).toBe(1);
+    expect(answered!.handedIn).toBe(2);
     const suite = page("junit.xml")
       .split("<testsuite ")
       .find((text) => text.includes('name="Dan: 05-two-generals/find-disagreement"'))!;
@@ -209,6 +214,19 @@ describe("a batch", () => {
     expect(again.results.find(({ learner }) => learner === "Eve")!.score).toBe(10);
   });
 
+  it("reuses a result only if it is resumed, and with the same seeds", async () => {
+    const alone = { ...options, paths: [join(handedIn, "Ann.ts")], out: join(folder, "alone") };
+    await gradeBatch(alone);
+    const path = join(alone.out, "results/Ann.json");
+    const altered = readFileSync(path, "utf8").replace('"score": 10', '"score": 7');
+    const scores: number[] = [];
+    for (const more of [{ resume: true }, {}, { resume: true, seedFrom: "exam" }]) {
+      writeFileSync(path, altered);
+      scores.push((await gradeBatch({ ...alone, ...more })).results[0]!.score);
+    }
+    expect(scores).toEqual([7, 10, 10]);
+  });
+
   it("refuses a weak sandbox, unless it is allowed", async () => {
     const weak = { ...options, level: "node permissions" as const, allowWeakSandbox: false };
     await expect(gradeBatch(weak)).rejects.toThrow(WeakSandbox);
@@ -218,5 +236,6 @@ describe("a batch", () => {
   it("gives learners seeds of their own, the same each time", () => {
     expect(seedOffsetOf("exam", "Ann")).toBe(seedOffsetOf("exam", "Ann"));
     expect(seedOffsetOf("exam", "Ann")).not.toBe(seedOffsetOf("exam", "Bob"));
+    expect(seedOffsetOf("exam", "Ann")).not.toBe(seedOffsetOf("quiz", "Ann"));
   });
 });

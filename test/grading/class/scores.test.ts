@@ -71,3 +71,11 @@ test("a fault that every check finds is in the column of problems, once", () => 
   const [, row] = csvRows(scoresFiles([result("Ann", loop)]).forPrograms);
   expect(row![5]).toBe(`${greeter.id}: ${loop}`);
 });
+
+test("every sign that begins a formula is escaped, also in a text too long for a formula", () => {
+  const learners = ["+a", "-a", "@a", "\ta", "-".repeat(255), "-".repeat(256)];
+  const { forPrograms, forSpreadsheets } = scoresFiles(learners.map((learner) => result(learner)));
+  const firstCells = (text: string) => csvRows(text).map(([cell]) => cell);
+  expect(firstCells(forPrograms).slice(1)).toEqual(learners.map((learner) => `'${learner}`));
+  expect(firstCells(forSpreadsheets).slice(-2)).toEqual([`="${learners[4]}"`, `'${learners[5]}`]);
+});

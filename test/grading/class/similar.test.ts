@@ -104,3 +104,73 @@ test("what a fifth of the class writes is no sign of anything", () => {
   expect(pairsIn(Object.fromEntries(learners) as Record<string, string>)).toEqual([]);
   expect(similarHtml([])).toContain("No two answers are unusually similar");
 });
+
+/** A program with one token on each line, so that n + 11 lines have n passages of 12 tokens. */
+const numbers = (from: number, count: number): string =>
+  Array.from({ length: count }, (_, index) => `${from + index}\n`).join("");
+
+test("answers are alike from 60% of the shorter one, which needs 25 passages", () => {
+  const alike = (passages: number, shared: number) =>
+    pairsIn({ ada: numbers(0, passages + 11), bob: numbers(0, shared + 11) + numbers(1000, 200) }).map(
+      ({ similarity }) => similarity,
+    );
+  expect([alike(100, 60), alike(100, 59), alike(25, 25), alike(24, 24)]).toEqual([[0.6], [], [1], []]);
+});
+
+test.each([
+  [3, 3, 3],
+  [4, 4, 0],
+  [4, 19, 0],
+  [4, 20, 6],
+])("a passage in %i of %i answers makes %i pairs", (copies, size, pairs) => {
+  const answers = Array.from({ length: size }, (_, index) => [index, (index < copies ? numbers(100, 50) : "") + index]);
+  expect(pairsIn(Object.fromEntries(answers))).toHaveLength(pairs);
+});
+
+test("strings and the stub's code count for nothing; keywords and properties do", () => {
+  const program = (word: string): string => numbers(0, 40).replaceAll("\n", ` ${word}\n`);
+  const words = { ada: '"a"', bob: "`b`", cy: "if", dan: "while", eve: ".term", fay: ".log" };
+  const answers = Object.fromEntries(Object.entries(words).map(([learner, word]) => [learner, program(word)]));
+  expect(names(pairsIn(answers))).toEqual(["ada+bob"]);
+  const files = [{ id, name: "a.ts", source: Buffer.from(own) }];
+  expect(
+    similarAnswers(
+      new Map([
+        ["ada", files],
+        ["bob", files],
+      ]),
+      () => own,
+    ),
+  ).toEqual([]);
+});
+
+test("the most similar come first, with a mark on each line that begins a shared passage", () => {
+  const html = similarHtml(pairsIn({ ada: numbers(0, 41), bob: `/* <b>\n*/\n${numbers(10, 41)}`, cy: own, dan: own }));
+  expect(html.match(/\d+% alike/g)).toEqual(["100% alike", "67% alike"]);
+  const marked = numbers(10, 20).replaceAll(/\d+/g, "<mark>$&</mark>");
+  expect(html).toContain(`<h3>ada</h3><pre>${numbers(0, 10)}${marked}30\n`);
+  expect(html).toContain(`<h3>bob</h3><pre>/* &lt;b&gt;\n*/\n${marked}30\n`);
+});
+
+test("a pair joins two groups of one exercise, of whose answers four are shown", () => {
+  const side = (learner: string) => ({ learner, text: learner, sharedLines: new Set<number>() });
+  const pair = (a: string, b: string, similarity: number): SimilarPair => ({
+    id,
+    similarity,
+    sides: [side(a), side(b)],
+  });
+  const html = similarHtml([
+    pair("a", "b", 0.9),
+    pair("c", "d", 0.8),
+    pair("b", "c", 0.7),
+    pair("d", "e", 0.65),
+    { ...pair("a", "b", 0.6), id: "01-x/a" },
+  ]);
+  expect(html.match(/(?<=<h[23]>)[^<]+|Also alike[^<]+/g)).toEqual([
+    `${id}: 5 answers, 65 to 90% alike`,
+    ..."abcd",
+    "Also alike, but not shown: e",
+    "01-x/a: 2 answers, 60% alike",
+    ..."ab",
+  ]);
+});

@@ -165,7 +165,7 @@ describe("with the course's build", () => {
   });
 });
 
-test("a folder with something in it is left alone", async () => {
+test("a folder with something in it is left alone", { tags: "sample" }, async () => {
   const full = join(folder, "full/inner.txt");
   mkdirSync(dirname(full), { recursive: true });
   writeFileSync(full, "mine");

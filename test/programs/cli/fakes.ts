@@ -55,6 +55,8 @@ export class FakeKernel implements Kernel {
 export interface CommandLineOptions {
   /** Chapters' text forms by their names. */
   readonly chapters?: Readonly<Record<string, string>>;
+  /** Another course, for commands that only read it. They still run in the temporary folder. */
+  readonly course?: string;
   readonly environment?: Environment;
   /** Default false. */
   readonly terminal?: boolean;
@@ -83,7 +85,7 @@ export function commandLine(options: CommandLineOptions = {}) {
     const error = new TextSink(options.terminal ?? false, 100);
     const environment = options.environment ?? {};
     const context: Context = {
-      root,
+      root: options.course ?? root,
       learner: join(root, options.learner ?? "."),
       cwd: root,
       environment,

@@ -2,15 +2,16 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
+import type { Batch, BatchOptions } from "../../../app/grade/batch";
 import { exerciseResult } from "../../../lib/grade/score";
 import greeter from "../../grading/hostile/greeter.checks";
 import { commandLine } from "./fakes";
 
-const judging = vi.hoisted(() => ({ meanwhile: () => {} }));
+const judging = vi.hoisted(() => ({ meanwhile: (_options: BatchOptions): Partial<Batch> | void => {} }));
 vi.mock(import("../../../app/grade/batch"), async (original) => ({
   ...(await original()),
-  gradeBatch: async () => {
-    judging.meanwhile();
+  gradeBatch: async (options: BatchOptions) => {
+    const changes = judging.meanwhile(options);
     const exercise = { ...exerciseResult(greeter, []), score: 8 };
     const common = { sandbox: "none", score: 8, maxScore: 10, exercises: [exercise], problems: [], milliseconds: 1 };
     return {
@@ -27,6 +28,7 @@ vi.mock(import("../../../app/grade/batch"), async (original) => ({
       answers: new Map(),
       stubOf: () => "",
       milliseconds: 1,
+      ...changes,
     } as never;
   },
 }));
@@ -53,4 +55,56 @@ test("points that a teacher enters while grading runs count, and reach the grade
     '"Young, Cy",9,00125,cy,A,8',
   ]);
   expect(report("by-hand.csv")).toContain("lovelaceada_7,1,Well done");
+});
+
+test("the flags on judging reach the grader, and are off unless they are given", async () => {
+  const { type } = commandLine();
+  const given: BatchOptions[] = [];
+  judging.meanwhile = (options) => void given.push(options);
+  await type("grade", "lib", "--out", "a");
+  await type(
+    ..."grade lib --out a --jobs 12 --stage 10 --resume --allow-weak-sandbox --one-learner --seed-from exam".split(" "),
+  );
+  expect(given).toMatchObject([
+    { stage: undefined, resume: false, allowWeakSandbox: false, oneLearner: false },
+    { jobs: 12, stage: 10, resume: true, allowWeakSandbox: true, oneLearner: true, seedFrom: "exam" },
+  ]);
+});
+
+test("Ctrl-C stops the grader, and the output says what is left", async () => {
+  const { root, start } = commandLine();
+  const interrupted = (...flags: string[]) => {
+    const { ended, interrupt } = start("grade", "lib", "--out", "a", ...flags);
+    judging.meanwhile = ({ signal }) => {
+      interrupt();
+      return signal?.aborted ? { missing: 2, ungraded: ["bob", "cy"] } : {};
+    };
+    return ended;
+  };
+  expect(await interrupted()).toMatchObject({
+    exitCode: 130,
+    out: expect.stringMatching(/^1 of 3 submissions graded/),
+  });
+  expect((await interrupted("--json")).out).toBe(readFileSync(join(root, "a/results.json"), "utf8"));
+});
+
+test.each([
+  ["nowhere", "there is no "],
+  ["--jobs 0", "--jobs is 0;"],
+  ["--jobs 1.5", "--jobs is 1.5;"],
+  ["--jobs 257", "--jobs is 257;"],
+  ["--deadline tomorrow", "--deadline is tomorrow;"],
+  ["--extension ada", "--extension is ada;"],
+  ["--roster none.csv", "--roster none.csv: "],
+  ["--groups class.csv", "--groups class.csv: it has no column group"],
+])("%s is refused before anything is judged", async (words, message) => {
+  const { root, type } = commandLine();
+  writeFileSync(join(root, "class.csv"), "name\nAda\n");
+  judging.meanwhile = vi.fn<() => void>();
+  expect(await type("grade", "lib", ...words.split(" "), "--out", "a")).toEqual({
+    exitCode: 2,
+    out: "",
+    error: expect.stringContaining(message),
+  });
+  expect(judging.meanwhile).not.toHaveBeenCalled();
 });

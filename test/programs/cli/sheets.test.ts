@@ -2,6 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { decodeHTML } from "entities";
 import { beforeEach, expect, test } from "vitest";
 import { runCommandLine } from "../../../app/cli/program";
 import { Writer } from "../../../app/cli/terminal";
@@ -9,7 +10,7 @@ import { sheetFiles } from "../../../app/grade/sheets";
 import { problemIn } from "../../../lib/problems/link";
 import { kindOf } from "../../../lib/problems/problem";
 import { oracle } from "../../library/problems/oracles/next-leader";
-import { TextSink } from "./fakes";
+import { commandLine, TextSink } from "./fakes";
 
 let cwd: string;
 beforeEach(() => {
@@ -91,4 +92,46 @@ test("an id that a spreadsheet has written as a number gives the same problems",
     problemsOf(sheetFiles({ ...options, people: [{ name: "Ada", id }] }).files["key.html"]!);
   expect(problemsFor("1001.0")).toBe(problemsFor("1001"));
   expect(problemsFor("1002")).not.toBe(problemsFor("1001"));
+});
+
+test("without a class list there is one sheet, with a round of each kind, a box for each choice and a linked key", async () => {
+  const { root, type } = commandLine();
+  writeFileSync(join(root, "package.json"), '{ "version": "1.2.3", "homepage": "https://example.org/ds" }');
+  const { out } = await type("sheets", "5", "retries", "11-quorums", "07-clocks/happened-before", "--out", "a");
+  const [sheet = "", key = ""] = ["sheets", "key"].map((name) => readFileSync(join(root, `a/${name}.html`), "utf8"));
+  const pages = sheet.split('<div class="page">').slice(1);
+  expect(out).toBe(
+    "Wrote 1 sheet of 14 problems to a/sheets.html, and the answers to a/key.html.\n" +
+      `Each sheet has ${pages.length} pages. Print on A4 or US Letter, on one side or both.\n`,
+  );
+  expect(pages.map((page) => page.match(/<article>/g)?.length)).toEqual([4, 4, 4, 2]);
+  for (const page of pages) expect(page).toMatch(/^<h1><span>Name:<\/span><span>Problems, chapters 05, 11, 07 · code /);
+  const articles = decodeHTML(sheet).split("<article>").slice(1);
+  expect([articles.length, keyOf(key).length]).toEqual([14, 14]);
+  for (const [index, [, fragment]] of keyOf(key).entries()) {
+    const { kind, given } = problemIn(fragment!);
+    const { title, setting, figure } = kindOf(kind).ask(given);
+    expect(articles[index]).toContain(`<h2>${index + 1}. ${title}</h2><p>${setting} <b>`);
+    const drawn = new Set(figure.toAnimation([])[0]!.targets?.wide.map(({ choice }) => choice));
+    const listed = /<div class="choices">(.*?)<\/div>/
+      .exec(articles[index]!)![1]!
+      .split(/<\/?span>/)
+      .filter(Boolean);
+    expect([...drawn, ...listed].toSorted()).toEqual(kindOf(kind).choices(given).toSorted());
+    expect(key).toContain(`<a href="https://example.org/ds/index.html#${fragment}">`);
+  }
+});
+
+test("sheets and key name each learner as the class list does, and a page for notes fills up an odd number", () => {
+  const options = { title: "<Quiz>", kinds: ["11-quorums/read-result"], seedFrom: "", homepage: null };
+  const people = [
+    { name: "Ada", id: "12" },
+    { name: "", id: "13" },
+    { name: "Cy", id: "" },
+  ];
+  const { files, pageCount } = sheetFiles({ ...options, people });
+  expect([sheetFiles({ ...options, people: people.slice(0, 1) }).pageCount, pageCount]).toEqual([1, 2]);
+  expect(files["sheets.html"]!.match(/page 2 of 2<\/span><\/h1><p>This page is for your notes/g)).toHaveLength(3);
+  expect(files["key.html"]!.match(/(?<=<\/small>)[^<]+/g)).toEqual(["Ada (12)", "13", "Cy"]);
+  expect(Object.values(files).join()).not.toMatch(/<Quiz>|<a /);
 });

@@ -11,6 +11,7 @@ import { gradebookOf } from "../../../../app/grade/roster/gradebook";
 import type { Gradebook } from "../../../../app/grade/roster/gradebook";
 import { uploadNames, writeForUpload } from "../../../../app/grade/roster/upload";
 import greeter from "../../hostile/greeter.checks";
+import { handedIn, zipOf } from "../submissions/class";
 
 function result(score: number, more: Partial<grading.SubmissionResult> = {}): grading.SubmissionResult {
   const exercise = { ...grading.exerciseResult(greeter, []), score };
@@ -215,5 +216,83 @@ test("feedback has the names by which a platform knows it", () => {
     "Lise M_9_assignsubmission_file_feedback.html",
     "cy_125_460_feedback.html",
     expect.stringMatching(/^ada_b-[0-9a-f]{8}\.html$/),
+  ]);
+});
+
+test.each(["packed/Moodle.zip", "packed", "unpacked/Moodle", "unpacked"])(
+  "feedback for the download in %s has Moodle's name, and the learner's page",
+  async (path) => {
+    const file = "Ada_12_assignsubmission_file/a.ts";
+    const out = handedIn({
+      "packed/Moodle.zip": zipOf({ [file]: "" }),
+      "packed/bob.zip": "broken",
+      [`unpacked/Moodle/${file}`]: "",
+    });
+    await writeForUpload(out, { results: [result(7, { learner: "Ada_12" })] } as never, { paths: [join(out, path)] });
+    const [page] = await (await archiveSource(readFileSync(join(out, "feedback.zip"))))("");
+    expect(page!.name).toBe("Ada_12_assignsubmission_file_feedback.html");
+    expect(String((await page!.open(Infinity)).bytes)).toContain("<h1>Ada_12: 7 of 10 points</h1>");
+  },
+);
+
+const unjudged = result(2, { exercises: [grading.exerciseResult(greeter, [], { unjudged: true })] });
+
+test.each([
+  ["a third", result(1, { maxScore: 3 }), "3.33"],
+  ["two thirds", result(2, { maxScore: 3 }), "6.67"],
+  ["a wrong answer", result(0), "0"],
+  ["one exercise of two", result(8, { maxScore: 20, exercises: [...result(8).exercises, ...missing.exercises] }), "4"],
+  ["a penalty above the score", result(1, { byHand: { points: -2, comment: "" } }), "0"],
+  ["an unjudged answer is the earlier one", unjudged, "3"],
+  ["an unjudged answer with the teacher's comment", { ...unjudged, byHand: { points: 0, comment: "Seen" } }, "2"],
+])("the grade for %s", (_, ada, grade) => {
+  const book = gradebookOf(readRoster(Buffer.from(canvas("Homework 1 (991)"))), new Map([[3, ada]]))!;
+  expect(importedByCanvas(book).grades).toEqual(["10", grade, "", "4"]);
+});
+
+test("no column of Canvas is filled in unless it is named, or the only one", () => {
+  const remark = (text: string, name?: string) => gradebookOf(readRoster(Buffer.from(text)), scores, name)!.remark;
+  expect(remark(canvas("Quiz (991)"))).toBe('it fills in "Quiz (991)"');
+  expect(remark(canvas("Quiz (991)"), "Raft")).toContain('create the assignment "Raft"');
+  expect(remark(canvas("Quiz (991),Lab (992)", ","))).toContain('create the assignment "distlab"');
+  expect(remark(canvas("Lab 10 (991),Lab 1 (992)", ","), "Lab 1")).toBe('it fills in "Lab 1 (992)"');
+});
+
+test("Moodle's comment has each score, an answer's first failure and what is missing, also without a grade", () => {
+  const checks = greeter.checks.map(({ name, kind, points }, index) => ({
+    name,
+    kind,
+    points: 0,
+    maxPoints: points,
+    passed: index === 0,
+    message: "off" + "!".repeat(index),
+  }));
+  const absent = { ...missing.exercises[0]!, id: "01-x/b", title: "B", problems: ["nothing was handed in"] };
+  const ada = result(2, { maxScore: 20, exercises: [grading.exerciseResult(greeter, checks), absent] });
+  const cy = result(0, { exercises: [absent], byHand: { points: 0, comment: "Ill" } });
+  const head = "Identifier,Full name,Grade,Maximum Grade,Last modified (grade),Feedback comments";
+  const roster = readRoster(Buffer.from(`${head}\nParticipant 1,Ada,,20,-,\nParticipant 2,Cy,7,20,-,\n`));
+  const { text, remark } = gradebookOf(
+    roster,
+    new Map([
+      [2, ada],
+      [3, cy],
+    ]),
+  )!;
+  expect(text.split("\r\n").slice(1, -1)).toEqual([
+    "Participant 1,Ada,2,20,-,Results:<br>Greet and add: 2 of 10 points<br>B: 0 of 10 points<br>adds two numbers: off!<br>01-x/b: nothing was handed in",
+    "Participant 2,Cy,7,20,-,Results:<br>Ill<br>B: 0 of 10 points<br>01-x/b: nothing was handed in",
+  ]);
+  expect(remark).toMatch(/^In Moodle, choose/);
+});
+
+test("the teacher is told why there is no gradebook", async () => {
+  const [out, batch] = [handedIn({ "gradebook.csv": "" }), { results: [] } as never];
+  expect(await writeForUpload(out, batch, { paths: [] })).toEqual([
+    "Without --roster no gradebook.csv was written. The earlier one is now called gradebook-earlier.csv",
+  ]);
+  const roster = readRoster(Buffer.from("name\nAda\n"));
+  expect(await writeForUpload(out, batch, { paths: [], roster, assignment: "Raft" })).toEqual([
+    "--roster is no gradebook from Canvas or Moodle, so --assignment has no effect",
   ]);
 });

@@ -130,6 +130,9 @@ test.each([
   ["H. Meier", "Horst Meier"],
   ["ina_roth-find-disagreement", "Ina Roth"],
   ["meier-schulze", "Ute Meier-Schulze"],
+  ["Roth & Sommer, Winter", "Anna Sommer, Ben Winter, Ina Roth"],
+  ["B (2)", "Ben Winter, Ina Roth, Ute Meier-Schulze"],
+  ["roth-greeter", "Ina Roth"],
   ["Roth Abgabe 1", "Ina Roth"],
 ])("%s is recognised", (learner, names) => {
   const { results } = applyTeacherInputs(batchOf({ [learner]: 8 }), { roster: office, marks: [] });
@@ -257,4 +260,111 @@ test("two assistants have half of the class each, and their points are merged", 
   await expect(allMarks(out)).rejects.toThrow(
     "by-hand.csv and by-hand-Ana.csv both have points or a comment for ada; keep one of them",
   );
+});
+
+test.each(["Sommer + Herbst", "Karl Sommer", "I. R."])("%s is given to nobody", (learner) => {
+  expect(scoresBy({ [learner]: 8 }, { roster: office, marks: [] })[learner]).toBe(8);
+});
+
+test("points and extensions for a name that fits two learners go to neither", () => {
+  const entries = [{ learner: "Meier", points: 2, comment: "", deadline: 1 }];
+  const inputs = { roster: office, marks: entries, extensions: entries, deadline: 0 };
+  const { results, remarks } = applyTeacherInputs(batchOf({ 1: 8, 5: 3 }), inputs);
+  expect(results.filter(({ byHand }) => byHand)).toEqual([]);
+  expect(results.filter(({ late }) => late).map(({ id }) => id)).toEqual(["1", "5"]);
+  expect(remarks.join("\n")).toMatch(/^--extension was not used for Meier\..*Not used from by-hand.csv: Meier\./s);
+});
+
+test("a group's points and extension reach each member, but a member's own row comes first", () => {
+  const learner = "Sommer + Winter";
+  const marks = [
+    { learner, points: 1, comment: "" },
+    { learner: "3", points: 2, comment: "" },
+  ];
+  const inputs = { roster: office, marks, deadline: 0, extensions: [{ learner, deadline: 1 }] };
+  const { results, remarks } = applyTeacherInputs(batchOf({ [learner]: 8, "02_Roth": 3 }), inputs);
+  expect(
+    results.filter(({ score }) => score > 0).map(({ name, byHand, late }) => [name, byHand?.points, late]),
+  ).toEqual([
+    ["Ina Roth", undefined, "1 min"],
+    ["Anna Sommer", 1, undefined],
+    ["Ben Winter", 2, undefined],
+  ]);
+  expect(remarks.slice(1)).toEqual([
+    "Matched by a part of the name (please check): 02_Roth (Ina Roth)",
+    "Handed in nothing: Horst Meier, Ute Meier-Schulze",
+  ]);
+});
+
+function correctionsOf(rows: string, people?: typeof office.people): ReturnType<typeof readCorrections> {
+  const path = join(folder(), "corrections.csv");
+  writeFileSync(path, `found,is\n${rows}`);
+  return readCorrections(path, ["01-x/a", "01-x/b", "02-y/b"], people);
+}
+
+test("a submission can be left out without a class list", async () => {
+  const corrections = await correctionsOf("Test Upload,Nobody");
+  const batch = applyTeacherInputs(batchOf({ ada: 8, "test upload": 1 }), { corrections, marks: [] });
+  expect([batch.results, batch.remarks, unclearItemsOf(batch)]).toEqual([
+    [result("ada", 8)],
+    ["Left out, as corrections.csv says: test upload"],
+    [],
+  ]);
+});
+
+test("a corrected or guessed owner brings in the whole team", async () => {
+  const corrections = await correctionsOf("owl,Tom Ritter", moodle.people);
+  expect(scoresBy({ owl: 8, Roth: 5 }, { roster: moodle, corrections, marks: [] })).toMatchObject({
+    "Lena Vogt": 8,
+    "Horst Meier": 5,
+  });
+});
+
+test("a file's name applies to the whole class, unless a learner has a row for it", async () => {
+  const { exerciseOf } = await correctionsOf("hw.ts,a.ts\nAda/hw.ts,02-y/b\nopen.ts,");
+  expect([exerciseOf("Bob", "x/y/HW.ts"), exerciseOf("Ada", "hw.ts"), exerciseOf("Ada", "open.ts")]).toEqual([
+    "01-x/a",
+    "02-y/b",
+    undefined,
+  ]);
+});
+
+test.each([
+  ["x,a\nX,nobody", "line 3, names X a second time"],
+  ["x,nobody\nx,a", "line 3, names x a second time"],
+  ["x,b", 'line 2: "b" could be 01-x/b or 02-y/b'],
+  ["x,01-x/c", 'line 2: "01-x/c" is no exercise'],
+])("the corrections %j are refused", async (rows, message) => {
+  await expect(correctionsOf(rows)).rejects.toThrow(message);
+});
+
+test("a name that two learners have is refused in corrections and in groups", async () => {
+  const { people } = readRoster(Buffer.from("name,id\nJo,1\nJo,2\n"));
+  await expect(correctionsOf("x,Jo", people)).rejects.toThrow('"Jo" could be several learners');
+  const grouped = (row: string) => withGroups(people, readRoster(Buffer.from(`name,id,group\n${row}`)).people);
+  expect(() => grouped("Jo,,Red")).toThrow("line 2: Jo could be several learners");
+  expect(grouped("Jo,2,Red").map(({ group }) => group)).toEqual([undefined, "Red"]);
+});
+
+test("an empty row in one grader's file does not hide a mark in another's", async () => {
+  const out = folder();
+  writeFileSync(join(out, "by-hand.csv"), "learner,points,comment\nada,−12.25,\nbob,,\n");
+  writeFileSync(join(out, "by-hand-Ana.csv"), "learner,comment\nada,\nbob,Good\n");
+  expect(await allMarks(out)).toEqual([
+    { learner: "ada", points: -12.25, comment: "" },
+    { learner: "bob", points: 0, comment: "Good" },
+  ]);
+  writeFileSync(join(out, "by-hand-Ben.csv"), "learner,points\nbob,+1\n");
+  await expect(allMarks(out)).rejects.toThrow("by-hand-Ana.csv and by-hand-Ben.csv both have");
+});
+
+test.each([
+  ["learner,grade\nada,1", "has no header with the columns"],
+  ["learner,points\n,1", "line 2, names no learner"],
+  ["sep=;\nlearner;points\nada;1\n\nada;2", "line 5, names ada a second time"],
+  ["learner,points\nada,2 or 3", '"2 or 3" is not a number'],
+])("the marks %j are refused", async (text, message) => {
+  const out = folder();
+  writeFileSync(join(out, "by-hand.csv"), text);
+  await expect(allMarks(out)).rejects.toThrow(message);
 });

@@ -141,3 +141,16 @@ test.each([
   const found = createPersonFinder(people).find(learner);
   expect(found.map(({ id }) => id).join(" ")).toBe(ids);
 });
+
+test("an anonymous worksheet has no names, and its times may have two digits everywhere", () => {
+  const head = "ID,Status,Bewertung,Bestwertung,Änderbar,Zuletzt geändert (Abgabe),Zuletzt geändert (Bewertung)";
+  expect(peopleIn(`${head}\nTeilnehmer/in12,Abgegeben,,10,Ja,"Montag, 21. Dezember 2026, 23:59",-\n`)).toEqual([
+    { name: "", id: "12", ids: ["12"], participant: "12", line: 2, handedIn: new Date(2026, 11, 21, 23, 59).getTime() },
+  ]);
+});
+
+test("a list without a header has its lines, addresses and names in any spelling", () => {
+  const { find } = createPersonFinder(peopleIn('Ada,12\n"Groß, Özlem",og@uni.edu\n'));
+  expect(find("oezlem gross (12)")).toEqual([{ name: "Özlem Groß", id: "og@uni.edu", ids: ["og@uni.edu"], line: 2 }]);
+  expect(find("try_12")).toEqual([]);
+});

@@ -1,8 +1,8 @@
 /** What a teacher knows, beside a batch: the class, the deadline, and marks given by hand. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { grading } from "distlab";
 import type { Batch } from "../../../../app/grade/batch";
 import { writeReports } from "../../../../app/grade/reports/write";
@@ -12,6 +12,7 @@ import { parseDeadline, applyTeacherInputs } from "../../../../app/grade/roster/
 import { readRoster } from "../../../../app/grade/roster/people";
 import greeter from "../../hostile/greeter.checks";
 import { schemaFaults } from "../formats/schemas";
+import { handedIn as folderWith } from "../submissions/class";
 
 const time = Date.UTC(2026, 2, 1, 12);
 function result(learner: string, score: number, handedIn = time): grading.SubmissionResult {
@@ -266,4 +267,85 @@ test("a deadline must be a day of the calendar", () => {
   for (const text of ["2026-02-31", "2026-02-29 12:00", "2026-04-31T12:00Z", "2026-13-01"])
     expect(parseDeadline(text)).toBeUndefined();
   expect(parseDeadline("2028-02-29 23:00 -05:00")).toBe(Date.UTC(2028, 2, 1, 4));
+});
+
+test.each([
+  [0.01, "1 min"],
+  [59, "59 min"],
+  [61, "1 h 1 min"],
+  [48 * 60 - 1, "47 h 59 min"],
+  [48 * 60, "2 days"],
+  [59 * 60, "2 days"],
+  [61 * 60, "3 days"],
+])("%d minutes after the deadline is %s", (minutes, late) => {
+  const batch = batchOf(result("a", 1, time + minutes * 60_000));
+  expect(applyTeacherInputs(batch, { marks: [], deadline: time }).results[0]!.late).toBe(late);
+});
+
+test.each([
+  ["Europe/Berlin", "+01:00"],
+  ["America/St_Johns", "-03:30"],
+])("a deadline without a zone is in that of the machine: %s", (zone, offset) => {
+  vi.stubEnv("TZ", zone);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const deadline = parseDeadline("2026-03-01T18:00")!;
+  expect(deadline).toBe(Date.parse(`2026-03-01T18:00${offset}`));
+  expect(applyTeacherInputs(batchOf(), { marks: [], deadline }).remarks[0]).toContain(
+    `is 2026-03-01 18:00 (${zone}, UTC${offset}).`,
+  );
+});
+
+test("the time on the roster counts before that of the files", () => {
+  const timed = readRoster(Buffer.from("name,submitted at\nAda,2026-03-01T12:20Z\nCy,-\n"));
+  const batch = batchOf(result("Ada", 1, time + 3_600_000), result("Cy", 1, time + 60_000));
+  const { results } = applyTeacherInputs(batch, { roster: timed, marks: [], deadline: time });
+  expect(results.map(({ late }) => late)).toEqual(["20 min", "1 min"]);
+});
+
+test("without a time, Canvas's mark stays despite an extension", () => {
+  const { handedIn: _, ...ada } = result("ada", 8);
+  const inputs = { marks: [], deadline: 0, extensions: [{ learner: "ada", deadline: time }] };
+  const { results, remarks } = applyTeacherInputs(batchOf({ ...ada, late: "yes" }), inputs);
+  expect([results[0]!.late, remarks.slice(1)]).toEqual(["yes", []]);
+});
+
+test("an earlier attempt's lateness, problems and remarks stay only if one of its answers counts", () => {
+  const first = { ...result("1 (2)", 8), late: "yes", problems: ["not read: a.rar"], remarks: ["a.ts counts"] };
+  const last = result("1 (10)", 5);
+  const merged = (latest: grading.SubmissionResult) => {
+    const { score, late, problems, remarks } = applyTeacherInputs(batchOf(latest, first), { roster, marks: [] })
+      .results[0]!;
+    return [score, late, problems, remarks!.slice(0, -1)];
+  };
+  expect(merged(last)).toEqual([5, undefined, [], []]);
+  expect(merged({ ...last, exercises: [{ ...last.exercises[0]!, missing: true }] })).toEqual([
+    8,
+    "yes",
+    first.problems,
+    first.remarks,
+  ]);
+});
+
+test("namesakes without ids have a row each, and a class list's guessed encoding is named", () => {
+  const twins = readRoster(Buffer.from("name\nAda\nZoë\nZoë\n", "latin1"));
+  const { results, remarks } = applyTeacherInputs(batchOf(result("Ada", 8)), { roster: twins, marks: [] });
+  expect(results.map(({ learner }) => learner)).toEqual(["Ada", "Zoë", "Zoë (2)"]);
+  expect(remarks[0]).toMatch(/^The class list is not UTF-8/);
+});
+
+test("a teacher's file whose encoding was guessed is kept as it was, beside the new one", async () => {
+  const saved = Buffer.from("learner,points\nZoë,1\n", "latin1");
+  const out = folderWith({ [byHandFile]: saved });
+  await addLearners(out, ["ada"]);
+  await addLearners(out, ["bob"]);
+  const copies = readdirSync(out).filter((name) => name !== byHandFile);
+  expect(copies.map((name) => readFileSync(join(out, name)))).toEqual([saved]);
+});
+
+test("grading a part of the class removes nobody's earlier feedback", async () => {
+  const out = folderWith({ "learners/bob/feedback.md": "earlier" });
+  const interrupted = applyTeacherInputs(batchOf(result("1", 8)), { roster, marks: [] });
+  const withoutRoster = { ...batchOf(result("1", 8)), ungraded: [] };
+  for (const batch of [interrupted, withoutRoster]) await writeReports(out, batch, {}, new Date(0));
+  expect(readFileSync(join(out, "learners/bob/feedback.md"), "utf8")).toBe("earlier");
 });

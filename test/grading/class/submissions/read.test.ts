@@ -102,6 +102,27 @@ test.each<[string, Files, string, RegExp]>([
     "half",
     /ada-find-disagreement.ts counts, although/,
   ],
+  ["not an empty file", { [file]: "// later\n", [`old/${file}`]: stub }, "stub", /which is empty/],
+  ["the final one", { [`final/${file}`]: half, [`v12/${file}`]: right }, "half", /earlier attempt/],
+  [
+    "a tenth download",
+    { "find-disagreement (10).ts": half, "find-disagreement-9.ts": right },
+    "half",
+    /earlier attempt/,
+  ],
+  [
+    "an attempt before a date",
+    { [`try2/${file}`]: half, [`try1/2026-02-01/${file}`]: right },
+    "half",
+    /earlier attempt/,
+  ],
+  ["not a later attempt that was put aside", { [`old/try2/${file}`]: right, [file]: half }, "half", /put aside/],
+  [
+    "the shorter name, if nothing else differs",
+    { [`aa/${file}`]: right, [`b/${file}`]: half },
+    "half",
+    /nothing tells which is newer/,
+  ],
   ["the same text twice", { [file]: right, [`more/${file}`]: right }, "right", /has the same text/],
 ])("of several answers counts %s", async (_name, files, expected, remark) => {
   const asFolder = await read([
@@ -428,4 +449,114 @@ test.each(["-1", "-1000"])("a tar header with the negative size %s is refused", 
 
 test("letters that grow in lower case do not shift the text of a page", () => {
   expect(textFromHtml("<HEAD>İ</HEAD>export İ<style>a</style>b")).toBe("export İb");
+});
+
+test("in a class of three, two answers make an exercise count; a learner without any is not one of the three", async () => {
+  const two = { [`ada/${file}`]: right, [`bob/${file}`]: half, [`bob/${other}.ts`]: "x" };
+  for (const cy of [{ [`cy/${other}.ts`]: "y" }, { [`cy/${file}`]: stub }])
+    expect((await read([handedIn({ ...two, ...cy })])).exercises).toEqual([id, other]);
+  const solution = { [`ada/solutions/${id}.ts`]: right, [`bob/${other}.ts`]: "x" };
+  expect((await read([handedIn(solution)])).exercises).toEqual([other]);
+  expect((await read([handedIn({ [`ada/${file}`]: stub })])).exercises).toEqual([id]);
+  expect((await read([handedIn({ "ada/a.ts": "x" })])).remarks).toEqual([
+    "No file is named for an exercise. Say which exercise counts with --exercise",
+  ]);
+});
+
+test("a file is known by its functions, unless two unanswered exercises ask for the same ones", async () => {
+  const [rival, receive] = ["23-testing/fool-the-tests", "export function receive() {}"];
+  const files = {
+    "ada/a.ipynb": notebookOf(right).replace(id, ""),
+    "ada/b.ts": receive,
+    "ada/c.pdf": "",
+    "bob/b.ts": receive,
+    [`bob/${rival}.ts`]: "x",
+  };
+  expect((await read([handedIn(files)], [id, other, rival, "07-clocks/vector-clock"])).submissions).toMatchObject([
+    {
+      answers: [{ id, name: "a.ipynb" }],
+      unclear: [{ name: "b.ts", perhaps: [other, rival] }],
+      remarks: [
+        `For ${id}, a.ipynb counts, because it declares findDisagreement`,
+        "Not judged, as they match no exercise: c.pdf, b.ts",
+      ],
+    },
+    { answers: [{ id: other, name: "b.ts" }, { id: rival }], unclear: [] },
+  ]);
+});
+
+test("the teacher can assign a file of any kind, also one that is named for another exercise", async () => {
+  const files = { "ada/a.md": right, "bob/a.ipynb": notebookOf(half).replace(id, other), [`cy/${other}.ts`]: right };
+  const all = await readSubmissions([handedIn(files)], { root, ids: [id, other], exerciseOf: () => id });
+  expect(all.submissions.map(({ answers }) => [answers[0]!.id, String(answers[0]!.source)])).toEqual([
+    [id, right],
+    [id, expect.stringMatching(/^(export )?function findDisagreement/m)],
+    [id, right],
+  ]);
+});
+
+test.each<[string, Files, number]>([
+  ["an e-mail", { "ada.eml": mail(attachment(file, Buffer.from(right))) }, Date.UTC(2026, 2, 2, 10)],
+  ["a tar archive", { "ada.tar": tar({ [file]: right }) }, 1_700_000_000_000],
+  [
+    "a folder with a timestamp",
+    { [`ada/a/${file}`]: right, "ada/timestamp.txt": "2026-03-04 10:00 UTC" },
+    Date.UTC(2026, 2, 4, 10),
+  ],
+  [
+    "the newer of two answers",
+    { [`ada/${file}`]: right, [`ada/${other}.ts`]: "x", "ada/05-two-generals/timestamp.txt": "2026-03-05 10:00 UTC" },
+    Date.UTC(2026, 2, 5, 10),
+  ],
+  [
+    "an archive in Gradescope's export",
+    {
+      "submission_1/a.zip": zipOf({ [file]: right }),
+      "submission_metadata.yml":
+        "submission_1:\n  :created_at: 2026-03-06 10:00:00 Z\n  :submitters:\n  - :name: Ada\n",
+    },
+    Date.UTC(2026, 2, 6, 10),
+  ],
+])("the hand-in time of %s", async (_, files, time) => {
+  expect((await read([handedIn(files)])).submissions).toMatchObject([{ handedIn: time }]);
+});
+
+test("a learner may hand in 20 archives and files of 4 MB; what is not used is named", async () => {
+  const archives = Object.fromEntries(
+    Array.from({ length: 21 }, (_, index) => [`ada/${10 + index}.zip`, zipOf({ "a.pdf": "" })]),
+  );
+  const large = { "ada/a.txt": "x".repeat(2 ** 22), "ada/b.txt": "x".repeat(2 ** 22 + 1) };
+  const folder = handedIn({
+    ...archives,
+    ...large,
+    [`ada/${file}`]: right,
+    "ada/timestamp.txt": "1 May",
+    [`bob/${file}`]: half,
+  });
+  expect((await read([folder])).submissions[0]).toMatchObject({
+    problems: [
+      "not read: 30.zip is one archive more than the 20 allowed",
+      "not read: b.txt has 4194305 bytes; 4194304 are allowed",
+    ],
+    remarks: [
+      expect.stringMatching(/^timestamp.txt was not used/),
+      expect.stringMatching(/, 17.zip\/a.pdf and 13 more$/),
+    ],
+    unclear: [],
+  });
+});
+
+test("a folder and a file of one name are one learner's, and two paths of one name are not", async () => {
+  const folder = handedIn({ [`a/ada/${file}`]: right, "a/ada.ipynb": notebookOf(stub), [`b/ada/${file}`]: half });
+  expect(answersOf(await read([join(folder, "a")]))).toEqual({ ada: "right" });
+  expect(answersOf(await read([join(folder, "a/ada"), join(folder, "b/ada")]))).toEqual({
+    ada: "right",
+    "ada (2)": "half",
+  });
+});
+
+test("a tar archive's long name is read from its pax header, and holds for one file", async () => {
+  const header = tar({ PaxHeader: "11 mtime=1\n18 path=Zoë/a.ts\n" }, "x").subarray(0, -1024);
+  const entries = await readTar(Buffer.concat([header, tar({ short: "x".repeat(512), "b.ts": "" })]));
+  expect(entries.map(({ path }) => path)).toEqual(["Zoë/a.ts", "b.ts"]);
 });

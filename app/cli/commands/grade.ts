@@ -210,6 +210,6 @@ function printSummary(
   out.line(`${countText} graded in ${formatDuration(milliseconds)}; reports are in ${flags.out}`);
   out.line(`Sandbox: ${sandbox.level}: ${sandbox.description}.`);
   const lines = remarkLines(allRemarks(remarks, results));
-  if (lines.length > 0) out.line(`\nRemarks, which are in summary.html too:`);
+  if (lines.length > 0) out.line("\nRemarks:");
   for (const line of lines) out.line(`- ${line}`);
 }

@@ -100,6 +100,9 @@ async function prepareFolder(folder: string): Promise<void> {
     );
   }
   await mkdir(join(folder, assetsFolder), { recursive: true });
+  // If this build fails or is interrupted, the next one must recognise the folder.
+  if (names.length === 0)
+    await writeFile(join(folder, "index.html"), `<meta ${siteMarker} /><p>This site is not complete yet.</p>\n`);
 }
 
 /**

@@ -157,22 +157,23 @@ if (keepsWork) {
   });
 }
 
-test.runIf(hasServer)("in another browser one comes to the same cell, below the head of the page", async () => {
-  const first = await open(context, server, chapter);
-  await cellOf(first.page, "after").evaluate((cell) => cell.scrollIntoView({ block: "start" }));
-  await poll(async () => ((await server.ask("course/progress")) as { leftOff: { cell: string } }).leftOff.cell).toBe(
-    "after",
-  );
-  const other = await newContext(browser, server);
-  contexts.push(other);
-  const { page } = await open(other, server, chapter);
-  const gap = async (): Promise<number> => {
-    const [cell, head] = await Promise.all([
-      cellOf(page, "after").boundingBox(),
-      page.locator(".toolbar").boundingBox(),
-    ]);
-    return cell!.y - (head!.y + head!.height);
-  };
-  await poll(gap).toBeGreaterThanOrEqual(0);
-  expect(await gap()).toBeLessThan(60);
-});
+if (hasServer)
+  test("in another browser one comes to the same cell, below the head of the page", async () => {
+    const first = await open(context, server, chapter);
+    await cellOf(first.page, "after").evaluate((cell) => cell.scrollIntoView({ block: "start" }));
+    await poll(async () => ((await server.ask("course/progress")) as { leftOff: { cell: string } }).leftOff.cell).toBe(
+      "after",
+    );
+    const other = await newContext(browser, server);
+    contexts.push(other);
+    const { page } = await open(other, server, chapter);
+    const gap = async (): Promise<number> => {
+      const [cell, head] = await Promise.all([
+        cellOf(page, "after").boundingBox(),
+        page.locator(".toolbar").boundingBox(),
+      ]);
+      return cell!.y - (head!.y + head!.height);
+    };
+    await poll(gap).toBeGreaterThanOrEqual(0);
+    expect(await gap()).toBeLessThan(60);
+  });

@@ -61,48 +61,49 @@ describe("an exercise's file", () => {
   });
 
   // Files on a disk, which others change, too.
-  describe.runIf(hasServer)("on a server", () => {
-    test("is saved before Check runs its cell, where the server has no grader", async () => {
-      const { page } = await open(context, server, chapter);
-      await write(page, answer);
-      await exerciseOf(page).getByRole("button", { name: "Check" }).click();
-      await ended(page, "exercise");
-      expect(await file()).toBe(answer);
-      expect(await outputOf(page, "exercise").textContent()).toContain(`checked ${id}`);
-    });
+  if (hasServer)
+    describe("on a server", () => {
+      test("is saved before Check runs its cell, where the server has no grader", async () => {
+        const { page } = await open(context, server, chapter);
+        await write(page, answer);
+        await exerciseOf(page).getByRole("button", { name: "Check" }).click();
+        await ended(page, "exercise");
+        expect(await file()).toBe(answer);
+        expect(await outputOf(page, "exercise").textContent()).toContain(`checked ${id}`);
+      });
 
-    test("that was changed in another editor is shown when one comes back", async () => {
-      const { page } = await open(context, server, chapter);
-      await exerciseOf(page).locator(".cm-content").waitFor();
-      writeFileSync(course.exercise(id), "// from another editor\n");
-      await page.evaluate("dispatchEvent(new Event('focus'))");
-      await exerciseOf(page).getByText("// from another editor").waitFor();
-    });
+      test("that was changed in another editor is shown when one comes back", async () => {
+        const { page } = await open(context, server, chapter);
+        await exerciseOf(page).locator(".cm-content").waitFor();
+        writeFileSync(course.exercise(id), "// from another editor\n");
+        await page.evaluate("dispatchEvent(new Event('focus'))");
+        await exerciseOf(page).getByText("// from another editor").waitFor();
+      });
 
-    test("that was changed elsewhere while one writes is shown beside one's own text, and one chooses", async () => {
-      const { page } = await open(context, server, chapter);
-      await exerciseOf(page).locator(".cm-content").waitFor();
-      writeFileSync(course.exercise(id), "// theirs\n");
-      await write(page, "// mine\n");
-      const choice = exerciseOf(page).getByRole("group", { name: "This file has two versions" });
-      await choice.getByText("// theirs").waitFor();
-      expect(await file()).toBe("// theirs\n");
-      await choice.getByRole("button", { name: "Keep my text" }).click();
-      await poll(file).toBe("// mine\n");
-    });
+      test("that was changed elsewhere while one writes is shown beside one's own text, and one chooses", async () => {
+        const { page } = await open(context, server, chapter);
+        await exerciseOf(page).locator(".cm-content").waitFor();
+        writeFileSync(course.exercise(id), "// theirs\n");
+        await write(page, "// mine\n");
+        const choice = exerciseOf(page).getByRole("group", { name: "This file has two versions" });
+        await choice.getByText("// theirs").waitFor();
+        expect(await file()).toBe("// theirs\n");
+        await choice.getByRole("button", { name: "Keep my text" }).click();
+        await poll(file).toBe("// mine\n");
+      });
 
-    test("keeps what was typed when the server is killed and the tab is closed", async () => {
-      const { page } = await open(context, server, chapter);
-      await exerciseOf(page).locator(".cm-content").waitFor();
-      const own = server as TestServer;
-      await own.kill();
-      await write(page, "// kept in this browser\n");
-      await exerciseOf(page).getByText("not saved").waitFor();
-      await page.close();
-      await own.start();
-      const again = await open(context, server, chapter);
-      await exerciseOf(again.page).getByText("// kept in this browser").waitFor();
-      await poll(file).toBe("// kept in this browser\n");
+      test("keeps what was typed when the server is killed and the tab is closed", async () => {
+        const { page } = await open(context, server, chapter);
+        await exerciseOf(page).locator(".cm-content").waitFor();
+        const own = server as TestServer;
+        await own.kill();
+        await write(page, "// kept in this browser\n");
+        await exerciseOf(page).getByText("not saved").waitFor();
+        await page.close();
+        await own.start();
+        const again = await open(context, server, chapter);
+        await exerciseOf(again.page).getByText("// kept in this browser").waitFor();
+        await poll(file).toBe("// kept in this browser\n");
+      });
     });
-  });
 });

@@ -9,6 +9,9 @@ function pageIn(folder: string, name: string) {
   const elements = [...document.querySelectorAll("[href], [src]")];
   const addresses = elements.map((element) => element.getAttribute("href") ?? element.getAttribute("src") ?? "");
   const places = new Set([...document.querySelectorAll("[id]")].map(({ id }) => id));
+  // The page opens a lab's workbench itself.
+  for (const bar of document.querySelectorAll(".lab-bar"))
+    places.add(`workbench-${bar.closest("[data-exercise]")!.getAttribute("data-exercise")!.split("/")[1]}`);
   return { name, places, addresses };
 }
 

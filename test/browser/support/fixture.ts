@@ -217,7 +217,7 @@ export function fixtureCourse(caller = evil): CourseFolder {
   const course = makeCourse([short, threat, raft], { [exercise]: stub });
   // A site has only exercises that it can check.
   for (const path of [
-    "test/exercises/election-cases.ts",
+    ...["election-cases", "raft-stories", "story-words"].map((name) => `test/exercises/${name}.ts`),
     `test/exercises/${exercise}.checks.ts`,
     `solutions/${exercise}.ts`,
   ])

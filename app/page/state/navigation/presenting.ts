@@ -60,6 +60,6 @@ export function openPresentationChannel(onMessage: (message: PresentationMessage
   return { send: (message) => channel.postMessage(message), close: () => channel.close() };
 }
 
-/** The URL that opens a section or cell in presentation mode. */
+/** The URL that continues this presentation at a section or cell. It keeps the `present` and `base` parameters. */
 export const presentationAddress = (chapter: string, anchor: ChapterAnchor): string =>
-  addressOf(chapter, anchor).replace("#", `?${presentParameter}#`);
+  addressOf(chapter, anchor).replace("#", () => `${location.search}#`);

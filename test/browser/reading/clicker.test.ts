@@ -1,6 +1,7 @@
 /** A small chapter on a wall of 1280 × 720, with a clicker alone. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { Browser, Page } from "playwright-core";
+import { fragmentOf } from "../../../lib/problems/link";
 import { roundDrawing } from "../../../lib/problems/practise";
 import { kindOf, mark, roundOf } from "../../../lib/problems/problem";
 import { clickThrough } from "../support/clicker";
@@ -93,7 +94,22 @@ test("hands are counted twice, the QR code opens what is shown, and the notes an
   const opening = page.context().waitForEvent("page");
   await page.getByRole("button", { name: "Notes and clock" }).click();
   await page.evaluate("location.hash = '#cell-round'");
-  await (await opening).getByText(claims[0]!).waitFor();
+  const notes = await opening;
+  await notes.getByText(claims[0]!).waitFor();
+  const [asked, problem] = [kindOf(kind), roundOf(kindOf(kind), 1)[0]!];
+  const choices = asked.choices(problem.given);
+  expect(await notes.locator("section li").allTextContents()).toEqual(
+    choices.map((choice) => `${choice}: ${asked.explain(problem.given, choice).why}`),
+  );
+  await page.getByRole("button", { name: "Address" }).click();
+  await page.getByAltText(`QR code for http://192.168.1.20:8000/index.html#${fragmentOf(problem)}`).waitFor();
+  await page.keyboard.press("PageDown");
+  await page.locator(".problem").getByRole("button", { name: "Show the result" }).click();
+  await poll(() => page.locator(".problem .hands .is-right").allTextContents()).toEqual(
+    mark(problem, []).right.map((choice) => `${choices.indexOf(choice) + 1}. ${choice}`),
+  );
+  // A room's answers are not the teacher's.
+  expect(await server.ask("course/practice")).toEqual([]);
 });
 
 test("a countdown shows the time that is left, survives a reload, ends, and can be stopped", async () => {

@@ -50,3 +50,20 @@ test("the interval holds the share, and is narrower with more answers", () => {
   expect(few!.to).toBeLessThanOrEqual(1);
   expect(many!.to - many!.from).toBeLessThan((few!.to - few!.from) / 2);
 });
+
+test("the interval is Wilson's, at 90%", () => {
+  const [level] = calibrationOf(answers(0.8, 8, 10)).levels;
+  expect([level!.from.toFixed(3), level!.to.toFixed(3)]).toEqual(["0.541", "0.931"]);
+});
+
+// Of 21 answers at 70%, chance makes 14.7 ± 3.45 right.
+test.each([
+  [11, "You are right less often than you think."],
+  [12, "Your confidence matches your results."],
+  [18, "Your confidence matches your results."],
+  [19, "You are right more often than you think."],
+])("%i right answers of 21: %s", (right, meaning) => {
+  expect(describeCalibration(calibrationOf(answers(0.7, right, 21)))).toBe(
+    `${right} of 21 answers were right. At your level of confidence, about 15 should be. ${meaning}`,
+  );
+});

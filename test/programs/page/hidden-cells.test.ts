@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { findHiddenCells } from "../../../app/page/model/hidden-cells";
 import type { Cell } from "../../../app/notebook/notebook";
-import { predictionSolutionOf, currentChoiceText } from "../../../app/notebook/prediction";
+import { predictionSolutionOf, currentChoiceText, isRetiredChoice } from "../../../app/notebook/prediction";
 
 const text = (id: string, source = "Some words."): Cell => ({ ...code(id), kind: "markdown", source });
 
@@ -66,6 +66,13 @@ describe("a prediction is settled", () => {
     ]);
   });
 
+  test("through several rewordings, unless one of them has retired the choice", () => {
+    const known = { ...settlement, formerly: { ...settlement.formerly, be: "bee", going: "gone", x: "y", y: "x" } };
+    const answers = ["be", "going", "x"];
+    expect(answers.map((answer) => currentChoiceText(answer, known))).toEqual(["b", "going", "x"]);
+    expect(answers.map((answer) => isRetiredChoice(answer, known))).toEqual([false, true, false]);
+  });
+
   test("whether the answer or the reader's copy of the chapter says 20% or 20 %", () => {
     const about = (right: string, old = "A fifth: 20 %") => ({ right, why: "", formerly: { [old]: right } });
     expect(currentChoiceText("20 %", about("20%"))).toBe("20%");
@@ -88,4 +95,15 @@ test("in front of a room, a text that ends with a question holds back the result
   ];
   expect(heldOn(true)).toEqual(["result", "why", "leads", "ask"]);
   expect(heldOn(false)).toEqual([]);
+});
+
+test("a text holds nothing back if it goes on after its question, or if the next cell does not answer it", () => {
+  const holds = (source: string, next: Cell): boolean =>
+    findHiddenCells(
+      [text("asks", source), next],
+      () => false,
+      () => true,
+    ).size > 0;
+  expect(["Why?\n", "Why? See below."].map((source) => holds(source, text("answer")))).toEqual([true, false]);
+  expect([code("silent"), code("ask", "one")].map((next) => holds("Why?", next))).toEqual([false, false]);
 });

@@ -1,0 +1,142 @@
+/** The route "One evening": its overview, the card at a step's end, its stored progress, and what it says at the end. */
+import { attributes, click, mount, texts } from "./dom";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { eveningTour } from "../../../../../app/course/evening-tour";
+import {
+  eveningProgress,
+  exportEveningProgress,
+  goToStep,
+  importEveningProgress,
+  isOnEveningRoute,
+} from "../../../../../app/page/state/course/evening";
+import { EndOfStep, Evening } from "../../../../../app/page/views/pages/evening";
+
+const { chapterOf, loadDueQuestions, settledPredictions } = vi.hoisted(() => ({
+  chapterOf: vi.fn<(id: string) => object>(),
+  loadDueQuestions: vi.fn<() => Promise<readonly object[]>>(),
+  settledPredictions: vi.fn<() => Promise<readonly object[]>>(),
+}));
+vi.mock("../../../../../app/page/client/backend", () => ({ readersWork: async () => ({ settledPredictions }) }));
+vi.mock("../../../../../app/page/practice/attempts", () => ({ loadDueQuestions }));
+vi.mock("../../../../../app/page/state/course/course", () => ({ chapterOf }));
+
+const [generals, election] = ["05-two-generals", "14-raft-election"];
+const showOverview = (): void => mount(Evening, { onMenu() {} });
+const card = () => [
+  ...attributes(".ring", "aria-label"),
+  ...texts(".continue :is(small, strong)"),
+  ...attributes(".continue", "href"),
+];
+
+beforeEach(() => {
+  vi.resetAllMocks();
+  goToStep(null);
+});
+
+test("the overview leads to the current step, or else the first unfinished one, and counts the minutes left", () => {
+  showOverview();
+  expect(card()).toEqual([
+    "0 of 7 steps done",
+    "Start with step 1 · 130 minutes to go",
+    "A message is lost",
+    `${generals}.html#section-one-row`,
+  ]);
+  goToStep(null, 0);
+  goToStep(null, 2);
+  showOverview();
+  expect(card().slice(0, 2)).toEqual(["2 of 7 steps done", "Continue with step 2 · 95 minutes to go"]);
+  expect(texts("ol small").slice(0, 3)).toEqual([
+    "Chapter 05 · 25 min ✓ done",
+    "Chapter 05 · 30 min",
+    "Chapter 06 · 10 min ✓ done",
+  ]);
+  click("Exercise: break an election");
+  expect(card()[1]).toBe("Continue with step 6 · 95 minutes to go");
+  expect(attributes("[aria-current=step] a", "href")).toEqual([`${election}.html#cell-task-two-leaders`]);
+  expect([generals, "07-clocks"].map(isOnEveningRoute)).toEqual([true, false]);
+  expect(attributes("ul a", "href")[1]).toBe("15-raft-log.html#section-how-logs-are-repaired");
+  click("Read the rest of Raft");
+  expect(isOnEveningRoute(generals)).toBe(false);
+});
+
+test("a step's end counts that step once, and leaving the route keeps what is done", () => {
+  mount(EndOfStep, { step: 3, isHeldBack: false });
+  const expected = [
+    "1 of 7 steps done",
+    "One evening: step 4 of 7 ends here",
+    "The servers vote",
+    `${election}.html#section-the-leader-crashes`,
+  ];
+  expect(card()).toEqual(expected);
+  const [drawn, whole] = attributes(".ring-done", "stroke-dasharray")[0]!.split(" ").map(Number);
+  expect(drawn! / whole!).toBeCloseTo(1 / 7);
+  click("One evening");
+  expect([card(), exportEveningProgress()]).toEqual([expected, { current: "vote", done: ["backup"] }]);
+  mount(EndOfStep, { step: 6, isHeldBack: false });
+  expect(card().slice(2)).toEqual(["Finish the evening", "index.html#evening"]);
+  click("Leave the route");
+  expect(eveningProgress.value).toEqual({ current: null, done: [3] });
+});
+
+test("another browser's steps are added, and its current step is taken if it has finished this one's", () => {
+  goToStep(1, 0);
+  importEveningProgress({ current: "vote", done: ["backup", "no-such-step"] });
+  expect(eveningProgress.value).toEqual({ current: 1, done: [0, 3] });
+  importEveningProgress({ current: 5, done: [1, 6] });
+  expect(eveningProgress.value).toEqual({ current: 5, done: [0, 1, 3, 6] });
+});
+
+/** The texts between "You have finished" and the route's ending. */
+async function resultsOf(answers: readonly object[], due: readonly object[]): Promise<readonly string[]> {
+  settledPredictions.mockResolvedValue(answers);
+  loadDueQuestions.mockResolvedValue(due);
+  for (const step of eveningTour.stops.keys()) goToStep(step + 1, step);
+  showOverview();
+  await expect.poll(() => texts("a")).toContain("problems");
+  return texts("p, summary, .win > strong").slice(1, -1);
+}
+
+const answer = (chapter: string, question: string, isRight: boolean) => ({
+  id: question,
+  chapter,
+  question,
+  answer: "two",
+  isRight,
+});
+
+test("the end lists points and right answers of the route's chapters, and what comes back tomorrow", async () => {
+  vi.setSystemTime(new Date(2030, 0, 31, 21));
+  onTestFinished(() => void vi.useRealTimers());
+  const exercises = [
+    { id: "once", title: "Pay once", best: 1, points: 12 },
+    { id: "agree", title: "Agree", best: 0, points: 4 },
+  ];
+  chapterOf.mockImplementation((id) => (id === generals ? { title: "Generals", exercises } : { title: "Raft" }));
+  const answers = [
+    answer(generals, "Rows?", true),
+    answer(election, "Votes?", false),
+    answer("07-clocks", "Ticks?", true),
+  ];
+  const due = [
+    { missed: { id: `${generals}/client` } },
+    { prediction: answers[1] },
+    { missed: { id: `${election}/server` } },
+  ];
+  expect(await resultsOf(answers, due)).toEqual([
+    "What you got right",
+    "Pay once: 1 of 12 points",
+    "1 of 2 predictions",
+    "Rows? two",
+    "Tomorrow, the first page has 3 questions on what you missed in “Generals” and “Raft”. For more practice, try the problems.",
+  ]);
+  expect(loadDueQuestions.mock.calls).toEqual([[new Date(2030, 1, 1, 21)]]);
+});
+
+test("one right answer is enough for the list, and a wrong one is not", async () => {
+  expect((await resultsOf([answer(election, "Votes?", true)], [])).slice(0, 2)).toEqual([
+    "What you got right",
+    "1 of 1 prediction",
+  ]);
+  const wrong = answer(election, "Votes?", false);
+  expect(await resultsOf([wrong], [{ prediction: wrong }])).toEqual([expect.stringContaining("has one question on")]);
+});

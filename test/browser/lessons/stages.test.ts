@@ -21,7 +21,11 @@ useCourse(
     writeFileSync(folder.exercise(id), stub);
     const notebook = JSON.parse(readFileSync(folder.notebook(chapter), "utf8"));
     const cell = { cell_type: "code", id: "tally", metadata: {}, execution_count: null, outputs: [] };
-    notebook.cells = [notebook.cells[0], { ...cell, source: `await check("${id}");` }];
+    notebook.cells = [
+      notebook.cells[0],
+      { ...cell, source: `await check("${id}");` },
+      { ...cell, id: "top-up", source: `await check("${chapter}/double-top-up");` },
+    ];
     writeFileSync(folder.notebook(chapter), JSON.stringify(notebook));
     return folder;
   },
@@ -44,7 +48,7 @@ async function write(page: Page, text: string): Promise<void> {
 }
 
 async function showFirstSolution(page: Page): Promise<void> {
-  await page.getByRole("link", { name: "Open the workbench" }).click();
+  await page.getByRole("link", { name: "Open the workbench" }).first().click();
   for (const name of ["Hints", "Show the solution for stage 1", "Show it"]) await press(page, name);
 }
 
@@ -84,6 +88,15 @@ test.runIf(hasServer)(
     await says(page, "next = 1");
     await page.keyboard.press("F12");
     await poll(() => lineAtCursor(page)).toContain("const next");
+    await page.keyboard.press("ControlOrMeta+u");
+    await poll(() => lineAtCursor(page)).toContain("state.sum = next");
+    await page.keyboard.press("Escape");
+    await page.locator(".workbench-status:focus").waitFor();
+    // Six spaces come before `out`.
+    await page
+      .locator(".cm-line", { hasText: "out.send" })
+      .click({ modifiers: ["ControlOrMeta"], position: { x: 66, y: 8 } });
+    await poll(() => lineAtCursor(page)).toContain("onMessage(");
     await picture(page, "stages-failing");
 
     // The line that a message names is a link.
@@ -204,6 +217,22 @@ test.runIf(hasServer)(
   },
   180_000,
 );
+
+test.runIf(hasServer)("a delay has a row of its own, as wide as the steps around it", async () => {
+  const context = await newContext(browser, server, { viewport: { width: 1366, height: 768 } });
+  onTestFinished(() => context.close());
+  const page = await context.newPage();
+  await page.goto(`${server.origin}/${chapter}.html#workbench-double-top-up`);
+  await press(page, "Check");
+  const row = page.locator(".story-wait", { hasText: /the reply from carrier to A \(step \d+\) is delayed/ }).first();
+  await row.waitFor({ timeout: 60_000 });
+  await picture(page, "stages-delay");
+  const [text, step] = [
+    (await row.locator("td").boundingBox())!,
+    (await page.locator(".story-frame").first().boundingBox())!,
+  ];
+  expect(text.x + text.width).toBeCloseTo(step.x + step.width, 0);
+});
 
 // It brings its own site, so one place is enough.
 test.runIf(hasServer)(

@@ -16,7 +16,6 @@ const checked = (id: string, name: string, options: Partial<Parameters<typeof gr
 test.each([
   [topUp, "stub", /… the reply from carrier to A \(step \d+\) is delayed/],
   [samples, "ten-tries", /… all nodes are paused/],
-  [samples, "ten-tries", /replies null to client/],
   [ferry, "three-conflicts", /Found by: a rival gets ahead/],
   [totals, "expects-only-the-total", /… db holds write from A.*db carries out write from A, held since/s],
 ])("%s: the report on %s shows the fault, on one screen", async (id, name, fault) => {
@@ -24,6 +23,7 @@ test.each([
   const checks = result.checks.map(({ replay: _replay, ...check }) => check);
   const report = grading.explainResult({ ...result, checks }, { maxLines: 35 });
   expect(report).toMatch(fault);
+  await expect(`${report}\n`).toMatchFileSnapshot(`snapshots/${id.split("/")[1]}.txt`);
   // The command line adds five lines.
   expect(report.split("\n").length).toBeLessThanOrEqual(35);
 });

@@ -3,12 +3,13 @@ import { readdirSync, readFileSync } from "node:fs";
 import { parser } from "@lezer/javascript";
 import { expect, test } from "vitest";
 import { exerciseOf } from "../../../app/notebook/exercise";
-import { readNotebook } from "../../../app/notebook/notebook";
+import { readNotebook, type Cell } from "../../../app/notebook/notebook";
 import { attemptsChart } from "../../../app/page/model/attempts-chart";
 import { hasJustPassed, milestoneOf } from "../../../app/page/model/checked-versions";
 import { definitionOf, nameAt, describeValueInStep } from "../../../app/page/model/code-names";
 import { specificationCells, stageSpecification } from "../../../app/page/model/specification";
 import { grading } from "../../grading/answers/both-ways";
+import { passing } from "../../grading/answers/results";
 
 test("a stage's specification is its section, its row of a table, or else the task", () => {
   const source =
@@ -17,6 +18,27 @@ test("a stage's specification is its section, its row of a table, or else the ta
     "One.\n```sh\n# note\n```\n### Rules\nMore.",
     "**Faults:** loss\n\nTask.",
     "Task.",
+  ]);
+});
+
+test("a lab's text begins after the exercise before it, and the last lab's goes on to its last stage", () => {
+  const sources = [
+    "Intro",
+    'check("24-a/one")',
+    "Rules",
+    "run()",
+    'check("24-a/two")',
+    "## Stage 1",
+    "## Stage 2",
+    "End",
+  ];
+  const cells = sources.map(
+    (source, at) => ({ id: `${at}`, kind: source.endsWith(")") ? "code" : "markdown", source, metadata: {} }) as Cell,
+  );
+  expect(["1", "4", "none"].map((id) => specificationCells(cells, id).map(({ source }) => source))).toEqual([
+    ["Intro"],
+    ["Rules", "## Stage 1", "## Stage 2"],
+    [],
   ]);
 });
 
@@ -74,6 +96,29 @@ test("each attempt is a point of cost against time, also far above par", () => {
   });
 });
 
+test("the green area ends at par on both axes, of the measures that miss it", () => {
+  const measures = [
+    { name: "messages", unit: "messages", par: 20, value: 20 },
+    { name: "size", unit: "bytes", par: 30, value: 600 },
+    { name: "median", unit: "ms", par: 400, value: 100 },
+  ];
+  const chartOf = (count: number) => attemptsChart({ checks: [passing("", { measures: measures.slice(0, count) })] });
+  const withArea = (area: object) => [{ data: { values: [area] } }, {}, {}, {}];
+  expect(chartOf(3)).toMatchObject({
+    encoding: {
+      x: { scale: { type: "linear", domain: [0, expect.closeTo(460)] } },
+      y: { title: "size (bytes)", scale: { domain: [15, 1200] } },
+    },
+    layer: withArea({ x: 400, y: 30, x2: 0, y2: 15 }),
+  });
+  expect(chartOf(1)).toMatchObject({
+    data: { values: [{ x: 1, y: 20, attempt: "now" }] },
+    encoding: { x: { title: "attempt" }, y: { title: "messages" } },
+    layer: withArea({ x: 2, y: 20 }),
+  });
+  expect(chartOf(0)).toBeNull();
+});
+
 const code = `type Entry = { term: number };
 const index = 0;
 class Server {
@@ -110,13 +155,18 @@ test.each([
   ["length)", ["m.entries.length = 2"]],
   ["commit, other", ["state.commit = 1 before this step", "state.commit becomes 2"]],
   ["commit);", []],
-  ["log.pop", ["state.log = [] before this step"]],
+  ["memory.log", ["The state before this step:", "commit = 1", "log = []"]],
+  ["log.pop", ["state.log = [] before this step", "state.log[0] is removed"]],
 ])("the name at %j shows %j", (text, expected) => {
   const step = {
     locals: ["append: index = 7", "append: m = { entries: [{ term: 1 }, null] }"],
     stateNames: ["onTimer: memory"],
     state: ["commit = 1", "log = []"],
-    changes: [{ field: "commit", before: "1", after: "2" }],
+    changes: [
+      { field: "commit", before: "1", after: "2" },
+      { field: "committed", before: "1", after: "3" },
+      { field: "log[0]", before: "1", after: null },
+    ],
   };
   expect(describeValueInStep(tree, code, nameBefore(text), step)).toEqual(expected);
 });

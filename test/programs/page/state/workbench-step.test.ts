@@ -3,7 +3,7 @@ import { EditorState, type TransactionSpec } from "@codemirror/state";
 import { EditorView, type DecorationSet } from "@codemirror/view";
 import { expect, test, vi } from "vitest";
 import { highlightStep, workbenchExtensions } from "../../../../app/page/workbench/editor-extensions";
-import { highlightedStepOf } from "../../../../app/page/workbench/step";
+import { highlightedStepOf, type HighlightedStep } from "../../../../app/page/workbench/step";
 import type { CheckResult } from "../../../../lib/grade/result";
 
 vi.mock("../../../../app/page/mac", () => ({ isMac: false }));
@@ -61,4 +61,22 @@ test("a line whose code was deleted has no mark, even if its indentation is left
   const { from, to } = editor.state.doc.line(2);
   editor.dispatch({ changes: { from: from + 2, to } });
   expect(editor.markedLines()).toEqual([]);
+});
+
+const marksAt = (...lines: number[]) => lines.map((line) => ({ line, label: "", isFailure: false }));
+const errorsAt = (...lines: number[]) => marksAt(...lines).map((mark) => ({ ...mark, isFailure: true }));
+const hundredLines = Array.from({ length: 100 }, (_, at) => `line${at + 1}();`).join("\n");
+
+test.each<[string, Partial<HighlightedStep>, number[]]>([
+  ["the middle of the screenful with the most marks", { marks: marksAt(3, 73, 50, 55, 99), executedLines: [9] }, [55]],
+  ["the last error", { marks: [...errorsAt(20, 100), ...marksAt(3, 4, 5)] }, [100]],
+  ["the last line that ran, if none is marked", { executedLines: [5, 80] }, [80]],
+  ["the line that was clicked", { marks: errorsAt(20), targetLine: 1 }, [1]],
+  ["no line that the text lacks", { targetLine: 101 }, []],
+  ["no line while the learner is typing", { marks: marksAt(20), source: `${hundredLines} ` }, []],
+])("the editor scrolls to %s", (_name, fields, lines) => {
+  const scroll = vi.spyOn(EditorView, "scrollIntoView").mockClear();
+  const view = { state: EditorState.create({ doc: hundredLines }), hasFocus: true, dispatch() {}, focus() {} };
+  highlightStep(view as unknown as EditorView, { title: "", details: [], executedLines: [], marks: [], ...fields });
+  expect(scroll.mock.calls.map(([offset]) => view.state.doc.lineAt(offset as number).number)).toEqual(lines);
 });

@@ -122,6 +122,9 @@ export async function removeSolutions(folder: string, currentFiles: readonly str
     filesWithSolutions.add(name);
     for (const cells of staleFiles.filter((file) => stemOf(file) === `${stemOf(name)}-cells`))
       filesWithSolutions.add(cells);
+    // A chapter that this build leaves out still has its earlier page.
+    if (!currentFiles.some((file) => stemOf(basename(file)) === stemOf(name)))
+      await rm(join(folder, `${stemOf(name)}.html`), { force: true });
   }
   for (const name of filesWithSolutions) await rm(join(assetsPath, name));
 }

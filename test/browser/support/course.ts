@@ -40,7 +40,7 @@ export function shown(data: Readonly<Record<string, unknown>>): unknown {
   return { output_type: "display_data", data, metadata: {} };
 }
 
-function notebookOf(chapter: ChapterSource): unknown {
+export function notebookOf(chapter: ChapterSource): unknown {
   return {
     cells: chapter.cells.map(({ id, type = "code", source, outputs, metadata = {} }) => ({
       cell_type: type,

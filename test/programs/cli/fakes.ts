@@ -62,6 +62,8 @@ export interface CommandLineOptions {
   readonly terminal?: boolean;
   /** The learner's folder, relative to the course. Default: the course itself. */
   readonly learner?: string;
+  /** The course that the commands belong to, while they are typed in the temporary folder. Default: that folder. */
+  readonly course?: string;
   /** Default: a `FakeKernel`. */
   readonly startKernel?: (wanted: KernelRequest) => Promise<Kernel>;
 }

@@ -1,46 +1,103 @@
 /** `next` and a bare `hint` follow the learner through the real course. */
-import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { grading } from "distlab";
+import { expect, test } from "vitest";
+import { write } from "../work/term/teacher";
+import { commandLine } from "./fakes";
 
-/** @param results for each exercise that was checked, the oldest first: its best score, and its stage */
-function learner(results: Record<string, readonly [best: number, stage?: number]> = {}) {
-  const home = mkdtempSync(join(tmpdir(), "distlab-next-"));
-  onTestFinished(() => rmSync(home, { recursive: true }));
-  const records = Object.entries(results).map(([id, [best, stage]], index) => {
-    return [id, { best, stage, last: { at: new Date(2020, 0, 1 + index).toISOString(), result: { checks: [] } } }];
-  });
-  mkdirSync(join(home, ".distlab"));
-  writeFileSync(join(home, ".distlab/exercises.json"), JSON.stringify(Object.fromEntries(records)));
-  const env = { ...process.env, DISTLAB_HOME: home, NO_COLOR: "1" };
-  return (...args: string[]) =>
-    execFileSync(process.execPath, ["app/bin/distlab.mjs", ...args], { env, encoding: "utf8", stdio: "pipe" });
+const course = join(import.meta.dirname, "../../..");
+const day = (number: number): string => new Date(Date.UTC(2020, 0, number)).toISOString();
+
+/** For each exercise that was checked, one a day from day 1 on: its best score, and its stage. */
+type Results = Record<string, readonly [best: number, stage?: number]>;
+
+/** @param others the learner's other records, by name */
+function learner(results: Results, others: object = {}) {
+  const { root, type } = commandLine({ course });
+  const records = Object.entries(results).map(([id, [best, stage]], index) => [
+    id,
+    { score: 0, best, maxScore: 1, stage, last: { at: day(1 + index), result: { checks: [] } } },
+  ]);
+  for (const [name, record] of Object.entries({ exercises: Object.fromEntries(records), ...others }))
+    write(join(root, `.distlab/${name}.json`), JSON.stringify(record));
+  return { root, type, say: async (...args: string[]) => (await type(...args)).out };
 }
 
-test("next 13 says what to read and for how long, and the choice holds for next and hint", () => {
-  const type = learner({ "07-clocks/lamport": [1] });
-  const shown = type("next", "13");
-  expect(shown).toMatch(/about \d+ min\n[^]*read +chapter 13, .*\d+ min[^]*check 13-paxos\/acceptor/);
-  expect(type("next")).toBe(shown);
-  expect(type("hint")).toMatch(/^13-paxos\/acceptor\nHint/);
-  expect(() => type("next", "99")).toThrow('there is no chapter "99"');
-}, 60_000);
+const visit = (chapter: string, number: number) => ({ progress: { leftOff: { chapter, at: day(number) } } });
+const [lamport, vector, store] = ["07-clocks/lamport", "07-clocks/vector-clock", "24-build-a-store/store"];
+const raftLog: Results = { "15-raft-log/append-entries": [12], "15-raft-log/advance-commit": [11] };
+const election: Results = { "14-raft-election/request-vote": [13], "14-raft-election/two-leaders": [5] };
 
-test("after a chapter's exercises come its problems, its lab and the next chapter", () => {
-  const type = learner({ "15-raft-log/append-entries": [12], "15-raft-log/advance-commit": [11] });
-  expect(type("next")).toMatch(/solve +\w[^]*build +A store, stages 3 to 6[^]*read +chapter 16/);
-}, 60_000);
+test("next 13 says what to read and for how long, and the choice holds for next and hint", async () => {
+  const { root, say, type } = learner({ [lamport]: [1] });
+  expect(await say("next")).toContain("  1 of 10 points, about 25 min\n");
+  expect(existsSync(join(root, ".distlab/progress.json"))).toBe(false);
+  const shown = await say("next", "13");
+  expect(shown.split("\n")).toEqual([
+    "The acceptor  11 points, about 60 min",
+    "  read    chapter 13, “Paxos: consensus on one value”, 45 min (distlab start)",
+    "  edit    exercises/13-paxos/acceptor.ts",
+    "  check   distlab check 13-paxos/acceptor --watch",
+    "  hint    distlab hint 13-paxos/acceptor",
+    "",
+  ]);
+  expect(existsSync(join(root, "exercises/13-paxos/acceptor.ts"))).toBe(true);
+  expect(await say("next")).toBe(shown);
+  expect(await say("hint")).toMatch(/^13-paxos\/acceptor\nHint/);
+  expect(await say("next", "24")).toMatch(/^Build a store {2}100 points\n.*, 30 min \+ several evenings /);
+  expect(await type("next", "99")).toMatchObject({ exitCode: 2, error: expect.stringContaining('no chapter "99"') });
+});
 
-test(
-  "next returns to the path from a deeper exercise and from an offered stage, while hint stays with the work",
-  { tags: "release", timeout: 60_000 },
-  () => {
-    const type = learner({ "13-paxos/learner": [1] });
-    expect(type("next")).toContain("check 13-paxos/acceptor");
-    expect(type("hint")).toMatch(/^13-paxos\/learner\n/);
-    const builder = learner({ "07-clocks/lamport": [10], "24-build-a-store/store": [10, 2] });
-    expect(builder("next")).toContain("check 07-clocks/vector-clock");
-  },
-);
+test("after a chapter's exercises come the problems that are not begun, its lab and the next chapter", async () => {
+  const attempts = ["log-repair", "safe-entries"].map((name) => [
+    name,
+    { id: `15-raft-log/${name}`, answer: [], isRight: false, isInRound: true, at: day(1) },
+  ]);
+  const lines = (await learner(raftLog, { practice: Object.fromEntries(attempts) }).say("next")).split("\n");
+  expect(lines.slice(0, 5)).toEqual([
+    "✓ You have passed the main exercises of chapter 15, “Raft: replicating one log”.",
+    "  solve   Who can become the next leader? (distlab start, then Problems)",
+    "  solve   Which logs can a follower have? (distlab start, then Problems)",
+    "  build   A store, stages 3 to 6: a replicated log (optional, in chapter 24)",
+    "",
+  ]);
+  expect(lines[6]).toContain("chapter 16");
+});
+
+test.each<[string, Results, string[]]>([
+  ["a lab at its offered stage", { [store]: [10, 2], ...election }, ["✓", "solve", "build"]],
+  ["a lab beyond it", { [store]: [20, 3], ...election }, ["✓", "solve"]],
+  ["a finished lab", { [store]: [100, 6], ...raftLog }, ["✓", "solve"]],
+  ["only a lab", { "22-logs-and-streams/window-count": [12], "22-logs-and-streams/count-twice": [6] }, ["✓", "build"]],
+  ["nothing to offer", { "23-testing/shrink": [10], "23-testing/fool-the-tests": [6] }, []],
+  ["one open exercise", { [lamport]: [10] }, []],
+])("the end of a chapter with %s", async (_what, results, words) => {
+  expect([...new Set((await learner(results).say("next")).match(/^✓|(?<=^ {2})(?:solve|build)/gm))]).toEqual(words);
+});
+
+test.each<[string, Results, object, string, string?]>([
+  ["no work", {}, {}, "01-why-distribute/availability"],
+  ["an exercise that lacks one point", { "13-paxos/acceptor": [1], [lamport]: [9] }, {}, lamport],
+  ["beginning a later exercise", { [lamport]: [1], [vector]: [1] }, {}, vector],
+  ["a deeper exercise", { "13-paxos/learner": [1] }, visit("13-paxos", 2), "13-paxos/acceptor", "13-paxos/learner"],
+  ["a visit since the last check", { [lamport]: [1] }, visit("13-paxos", 2), "13-paxos/acceptor", "13-paxos/acceptor"],
+  ["a check since the last visit", { [lamport]: [1] }, visit("13-paxos", 0), lamport],
+  ["a look into a solved chapter", { ...raftLog, [lamport]: [1] }, visit("15-raft-log", 9), lamport],
+  ["beginning a lab", { [lamport]: [10], [store]: [0, 1] }, {}, store],
+  ["a lab's offered stage", { [lamport]: [10], [store]: [10, 2] }, {}, vector, store],
+  ["a lab's stage whose chapter is solved", { ...election, [store]: [10, 2] }, {}, store],
+  ["a finished lab", { [lamport]: [10], [store]: [100, 6] }, {}, vector, vector],
+])("where next and hint go on after %s", async (_what, results, others, next, hint) => {
+  const { say } = learner(results, others);
+  expect(await say("next")).toContain(`distlab check ${next} --watch`);
+  if (hint !== undefined) expect((await say("hint")).split("\n")[0]).toBe(hint);
+});
+
+test("at the end of the path come the skipped exercises, and then the deeper ones", async () => {
+  const allBut = (...open: string[]): Results =>
+    Object.fromEntries(grading.exerciseIds(course).flatMap((id) => (open.includes(id) ? [] : [[id, [100]]])));
+  const deeper = "01-why-distribute/scalability-knee";
+  expect(await learner(allBut(deeper, vector)).say("next")).toContain(`check ${vector} `);
+  expect(await learner(allBut(deeper)).say("next")).toMatch(/ 6 points, going deeper\n.*chapter 01/);
+});

@@ -1,5 +1,4 @@
 /** `distlab update`: a newer course comes, and what the learner wrote stays, however the update goes. */
-// @module-tag release
 import { execFileSync, spawnSync } from "node:child_process";
 import {
   chmodSync,
@@ -149,7 +148,7 @@ describe("a learner's own commits", () => {
     git("clone", "commit", "-qm", "my work");
   };
 
-  test("stay on their branch, and what was not committed stays out of the merge", { tags: "sample" }, () => {
+  test("stay on their branch, and what was not committed stays out of the merge", () => {
     commit();
     write("clone/exercises/05-x/solved.ts", "my better answer");
     newer();
@@ -180,7 +179,7 @@ test("a commit that the teacher takes back goes, once, also from a branch with c
   expect([run("update").status, git("clone", "rev-parse", "HEAD")]).toEqual([0, head]);
 });
 
-test("the executable updates a course that does not start, and says when git is missing", { tags: "sample" }, () => {
+test("the executable updates a course that does not start, and says when git is missing", () => {
   for (const path of ["bin/distlab.mjs", "dist/updater/main.mjs"]) cpSync(join(source, path), at("clone/app", path));
   write("clone/app/bin/setup.mjs", "this does not compile");
   newer();
@@ -195,6 +194,7 @@ describe("an update that cannot be made says why and changes nothing", () => {
   test.each([
     ["no network", () => rmSync(at("origin"), { recursive: true }), /could not be fetched/],
     ["a running git", () => write("clone/.git/index.lock", ""), /git has locked this folder: .git\/index.lock/],
+    ["a merge", () => write("clone/.git/MERGE_HEAD", ""), /a git merge is unfinished\nFinish it with git commit/],
     ["a git that refuses", () => write("clone/.git/config", "["), /bad config line/],
     ["no history", () => rmSync(at("clone/.git"), { recursive: true }), /not made with git clone[^]*distlab import/],
   ])("%s", (_, spoil, message) => {
@@ -229,7 +229,10 @@ describe("an update that is cut off", () => {
     newer();
     expect(run("update", otherGit(reset)).status).not.toBe(0);
     write("clone/exercises/05-x/untouched.ts", "an evening of work");
+    const halfWritten = ["", "exercises/05-x/"].map((folder) => `clone/${folder}.distlab-0123456789ab.tmp`);
+    for (const path of halfWritten) write(path, "");
     expect(run("list").out).toContain("finishing an update that was cut off");
+    expect(halfWritten.filter((path) => existsSync(at(path)))).toEqual([]);
     expect(state()).toEqual(["my answer", "my answer", "an evening of work", read("origin/lib/a.txt")]);
     expect([isAtTeachersCommit(), run("list").out]).toEqual([true, ""]);
   });

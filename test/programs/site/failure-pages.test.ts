@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { parseHTML } from "linkedom";
 import { expect, onTestFinished, test } from "vitest";
 import { writeFailurePages } from "../../../app/site/failure-pages";
+import { previewSvg } from "../../../app/site/link-preview";
 import { withChapterList } from "../../../app/site/pages";
 
 const root = join(import.meta.dirname, "../../..");
@@ -39,4 +40,16 @@ test("the first page has a complete preview, with its own address", () => {
   expect(page).toContain('<meta property="og:title" content="A &quot;course&quot;" />');
   expect(page).toContain('<meta property="og:url" content="https://course.example/distlab/" />');
   expect(page).toContain('<meta property="og:image" content="https://course.example/distlab/preview.png" />');
+});
+
+test("a picture's title has lines of up to 15 characters, and its diagram is fitted in beside them", () => {
+  const svg = previewSvg(
+    "Above",
+    "The lock of a & sleeping program",
+    "Below",
+    '<svg width="9" viewBox="0 0 9 7"></svg>',
+  );
+  const lines = [...svg.matchAll(/<text x="56" y="(\d+)"[^>]*>([^<]*)/g)].map(([, y, text]) => `${y} ${text}`);
+  expect(lines).toEqual(["100 Above", "210 The lock of a &amp;", "276 sleeping", "342 program", "550 Below"]);
+  expect(svg).toContain('<svg x="520" y="20" width="660" height="590" viewBox="0 0 9 7"');
 });

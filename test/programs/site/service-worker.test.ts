@@ -1,30 +1,67 @@
-/** Which answer a reader gets where both the host and the browser's cache have one. */
+/** Which answer a reader gets where both the host and the browser's cache have one, and what the cache keeps. */
 import { runInNewContext } from "node:vm";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { serviceWorker } from "../../../app/site/offline";
 
-function answerTo(status: number, kept: string | undefined): Promise<Response> {
+const scope = "http://site.test/course/";
+
+/** Starts the worker, with this text in its cache for every address that has no query. */
+function workerWith(fetch: () => Promise<Response>, kept?: string) {
+  vi.useFakeTimers({ toFake: ["setTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
   const listeners: Record<string, (event: object) => void> = {};
+  const stored: string[] = [];
   runInNewContext(serviceWorker, {
     URL,
-    setTimeout: () => undefined,
-    registration: { scope: "http://site.test/" },
+    setTimeout,
+    fetch,
+    registration: { scope },
     location: { origin: "http://site.test" },
     addEventListener: (name: string, listener: (event: object) => void) => (listeners[name] = listener),
-    fetch: async () => new Response("host", { status }),
-    caches: { open: async () => ({ put: async () => undefined }), match: async () => kept && new Response(kept) },
+    caches: {
+      open: async (name: string) => ({ put: async () => stored.push(name) }),
+      match: async ({ url }: Request, { ignoreSearch = false }) =>
+        kept && (ignoreSearch || !url.includes("?")) ? new Response(kept) : undefined,
+    },
   });
-  return new Promise((respondWith) => {
-    listeners["fetch"]!({ request: new Request("http://site.test/05-two-generals.html"), respondWith });
-  });
+  /** @returns undefined if the worker leaves the request to the browser */
+  const ask = async (address: string, method = "GET"): Promise<string | undefined> => {
+    const respondWith = vi.fn<(answer: Promise<Response>) => void>();
+    listeners["fetch"]!({ request: new Request(new URL(address, scope), { method }), respondWith });
+    return (await respondWith.mock.calls[0]?.[0])?.text();
+  };
+  return { ask, stored };
 }
+
+const host = (status: number) => async () => new Response("host", { status });
 
 test.each([
   [200, "cache", "host"],
   [404, "cache", "host"],
   [429, "cache", "cache"],
+  [500, "cache", "cache"],
   [503, "cache", "cache"],
   [429, undefined, "host"],
 ])("with status %s and %s kept, the reader gets the %s's page", async (status, kept, expected) => {
-  expect(await (await answerTo(status, kept)).text()).toBe(expected);
+  const { ask, stored } = workerWith(host(status), kept);
+  expect(await ask("05-two-generals.html?present")).toBe(expected);
+  expect(stored).toEqual(status === 200 ? ["distlab:/course/"] : []);
+});
+
+test("a part is fetched only if it is not kept, and other hosts and methods are left alone", async () => {
+  const { ask } = workerWith(host(200), "cache");
+  const answers = await Promise.all([ask("parts/a.js"), ask("parts/a.js", "HEAD"), ask("http://other.test/")]);
+  expect(answers).toEqual(["cache", undefined, undefined]);
+  const empty = workerWith(host(200));
+  expect([await empty.ask("parts/a.js"), empty.stored.length]).toEqual(["host", 1]);
+});
+
+test.each([
+  [3900, "host"],
+  [4100, "cache"],
+])("if the host takes %i ms, the reader gets the %s's page", async (ms, expected) => {
+  const slow = () => new Promise((resolve) => setTimeout(resolve, ms)).then(host(200));
+  const answer = workerWith(slow, "cache").ask("index.html");
+  await vi.advanceTimersByTimeAsync(ms);
+  expect(await answer).toBe(expected);
 });

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { chapterDigestsOf, parseChapter } from "../../../app/work/disk/chapter-file";
 import { mergeChapter } from "../../../app/work/disk/update/merge-file";
+import { formatUpdateNotice } from "../../../app/work/merge-chapter";
 
 type Sources = Record<string, string>;
 function chapter(sources: Sources): Buffer {
@@ -57,4 +58,40 @@ test.each([
 
 test("a cell that one side deleted and the other changed is named", () => {
   expect(merge(inOrder("ab"), { b: "mine" }, { a: "new" }).said).toMatch(/back: the cell a\.\n.*stays: the cell b\./);
+});
+
+test.each([
+  ["the same line", "1\nmine\n3", "1\nnew\n3"],
+  ["a line, and one added beside it", "1\nmine\n3", "new\nmore\n2\n3"],
+  ["a line, and its removal", "1\nmine\n3", "1\n3"],
+])("changes of %s are a conflict", (_what, mine, theirs) => {
+  expect(merge({ a: "1\n2\n3" }, { a: mine }, { a: theirs }).sources).toEqual([mine, theirs]);
+});
+
+test("an open conflict is not doubled by a repeated update, and follows the course's next version", () => {
+  const [base, newer, newest] = [chapter({ a: "1\n\n2" }), chapter({ a: "new\n\n2" }), chapter({ a: "new\n\n3" })];
+  const { content } = mergeChapter(chapterDigestsOf(base), chapter({ a: "mine\n\n2" }), newer);
+  const after = (from: Buffer, to: Buffer): string[] =>
+    parseChapter(mergeChapter(chapterDigestsOf(from), content, to).content).cells.map(({ source }) => source);
+  expect(after(base, newer)).toEqual(["mine\n\n2", "new\n\n2"]);
+  expect(after(newer, newest)).toEqual(["mine\n\n2", "new\n\n3"]);
+});
+
+test("several cells are named together, and a cell that only the reader changed is not", () => {
+  const { said } = merge(inOrder("abc"), { a: "1", b: "2", c: "3" }, inOrder("c"));
+  expect(said).toBe("The course has removed what you had edited, and yours stays: the cells a, b.");
+});
+
+test.each([
+  [0, null, ""],
+  [1, null, " One cell was changed by both you and the course: choose which version to keep."],
+  [
+    12,
+    "a file",
+    " 12 cells were changed by both you and the course: choose which version to keep. Your earlier copy is in a file.",
+  ],
+])("the notice of an update with %i conflicts", (conflicts, backup, end) => {
+  expect(formatUpdateNotice({ notebook: parseChapter(chapter({})), conflicts, remarks: ["A remark."] }, backup)).toBe(
+    `The course has a newer version of this chapter. Your copy has been updated, and keeps your work. A remark.${end}`,
+  );
 });

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { attemptsPath } from "../../../app/work/attempts";
 import { mergeRecords } from "../../../app/work/merge-records";
+import { predictionsPath, progressPath } from "../../../app/work/progress-records";
 import { WorkRecord } from "../../../app/work/record";
 import { MemoryStore } from "../../../app/work/text-store";
 
@@ -20,5 +21,61 @@ test.each([{ taken: [] }, { taken: [`exercises/${id}.ts`] }])(
     const mine = await storeWith({ 1: 3, 2: 1, 3: 1 });
     await mergeRecords(await storeWith({ 1: 1, 2: 2, 4: 1 }), mine, new Set(taken));
     expect(JSON.parse((await mine.read(attemptsPath))!.text)[id].stageHints).toEqual({ 1: 3, 2: 2, 3: 1, 4: 1 });
+  },
+);
+
+const day = (number: number): string => `2026-12-0${number}T10:00:00.000Z`;
+const early = {
+  [progressPath]: {
+    chapters: {
+      a: { openedAt: day(2), lastAt: day(3), cell: "x", ran: ["x", "y"], finished: true },
+      b: { openedAt: day(1) },
+    },
+    leftOff: { chapter: "b", cell: null, at: day(3) },
+  },
+  [predictionsPath]: { q: { id: "q", answer: "no", confidence: 1, at: day(1) } },
+  [attemptsPath]: { [id]: { score: 9, best: 12, hintsShown: 0, hintsOpened: [4], solutionShown: true } },
+};
+const late = {
+  [progressPath]: {
+    chapters: { a: { openedAt: day(1), lastAt: day(4), cell: "z", ran: ["y", "z"], finished: false } },
+    leftOff: { chapter: "a", cell: "z", at: day(4) },
+  },
+  [predictionsPath]: { q: { id: "q", answer: "yes", confidence: 1, at: day(2) } },
+  [attemptsPath]: { [id]: { score: 3, best: 4, hintsShown: 1, hintsOpened: [3, 1], solutionShown: false } },
+};
+const storeOf = (records: object): MemoryStore =>
+  new MemoryStore(
+    Object.fromEntries(
+      Object.entries(records).map(([path, value]) => [path, { text: JSON.stringify(value), at: day(5) }]),
+    ),
+  );
+
+test.each([
+  { which: "earlier", from: early, to: late, taken: [], theirCount: 1 },
+  { which: "later", from: late, to: early, taken: [`exercises/${id}.ts`], theirCount: 0 },
+])(
+  "an import of the $which work gives the later position and answer, and the best of both",
+  async ({ from, to, taken, theirCount }) => {
+    const mine = storeOf(to);
+    const { counts, superseded } = await mergeRecords(storeOf(from), mine, new Set(taken));
+    const read = async (path: string) => JSON.parse((await mine.read(path))!.text);
+    const { chapters, leftOff } = await read(progressPath);
+    expect(chapters).toMatchObject({
+      a: { openedAt: day(1), lastAt: day(4), cell: "z", finished: true },
+      b: { lastAt: day(1) },
+    });
+    expect([chapters.a.ran.toSorted(), leftOff]).toEqual([["x", "y", "z"], late[progressPath].leftOff]);
+    const { hintsOpened, ...attempt } = (await read(attemptsPath))[id];
+    expect([hintsOpened.toSorted(), attempt]).toEqual([
+      [1, 3, 4],
+      { score: 3, best: 12, hintsShown: 1, solutionShown: true },
+    ]);
+    expect(await read(predictionsPath)).toEqual(late[predictionsPath]);
+    expect(await read(superseded!.backupPath)).toEqual([early[predictionsPath].q]);
+    expect([counts, superseded]).toMatchObject([
+      { ran: 2, predictions: 1, exercises: 1, practice: 0 },
+      { count: 1, theirCount },
+    ]);
   },
 );

@@ -23,6 +23,11 @@ test.each([
   ["the same slider", [nap], [620]],
   ["a new slider before it", [{ ...nap, label: "Other" }, nap], [940, 620]],
   ["a range without the value", [{ ...nap, min: 700 }], [940]],
+  ["a range that ends below the value", [{ ...nap, max: 619 }], [940]],
+  ["a range of just the value", [{ ...nap, min: 620, max: 620 }], [620]],
+  ["the slider twice", [nap, nap], [620, 940]],
+  ["options with the value", [{ ...nap, options: [620, 940] }], [620]],
+  ["options without the value", [{ ...nap, options: [600, 940] }], [940]],
   ["another default", [{ ...nap, initial: 800, value: 800 }], [800]],
 ])("the new code has %s", (_what, controls, values) => {
   const [base, mine] = [chapterWith("old", nap), chapterWith("old", { ...nap, value: 620 })];

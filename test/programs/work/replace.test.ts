@@ -1,5 +1,5 @@
 /** Nothing that a person wrote is overwritten: the rule for commands that write, and files in other encodings. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, symlinkSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
@@ -74,4 +74,12 @@ test("a chapter's copy that is not UTF-8 is not merged", async () => {
   write(".distlab/notebooks/a.ipynb", bytes);
   await new ChapterCopies({ course: top, learner: top }).refresh("a.ipynb");
   expect(read(".distlab/notebooks/a.ipynb")).toEqual(bytes);
+});
+
+test("a link is written through, and a removal takes the folders that it leaves empty", async () => {
+  for (const path of ["a/target", "a/b/c/gone"]) write(path, "old");
+  symlinkSync("a/target", join(top, "link"));
+  await replaceFile(top, "link", { content: Buffer.from("new"), isCourses: () => true });
+  await replaceFile(top, "a/b/c/gone", { content: null, isCourses: () => true });
+  expect([read("a/target").toString(), readdirSync(join(top, "a"))]).toEqual(["new", ["target"]]);
 });

@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
+import { parseChapter } from "../../../app/work/disk/chapter-file";
 import { updateCourse } from "../../../app/work/disk/unfinished-update";
 import { write } from "./term/teacher";
 
@@ -148,4 +149,44 @@ test("hooks do not run, a renamed file stays so, and a detached HEAD is refused"
   expect(git("mine", "status", "--porcelain")).toBe("");
   edit(".git/HEAD", git("mine", "rev-parse", "HEAD"));
   await expect(update()).rejects.toThrow("git does not know where newer versions");
+});
+
+test("a commit that was pushed, and that the course has dropped since, stays", async () => {
+  git("course", "config", "receive.denyCurrentBranch", "updateInstead");
+  commit("mine", { "notes.md": "mine" });
+  git("mine", "push", "-q");
+  git("course", "reset", "-q", "--hard", "HEAD^");
+  commit("course", { "lib/a.ts": "new" });
+  expect(await update()).toBe("Your own commits stay on main, and a new commit merges the course into them.");
+  expect([read("notes.md"), read("lib/a.ts")]).toEqual(["mine", "new"]);
+});
+
+test("an answer is never merged with a new stub", async () => {
+  commit("course", { "exercises/a.ts": lines("1", "5") });
+  expect(await update()).toBe("");
+  edit("exercises/a.ts", lines("mine", "5"));
+  commit("course", { "exercises/a.ts": lines("1", "new") });
+  await update();
+  expect(read("exercises/a.ts")).toBe(lines("mine", "5"));
+});
+
+test("a chapter that JupyterLab has only run is replaced; tags and slides stay, and the course's value wins a conflict", async () => {
+  const saveWith = (metadata: object): void => {
+    const notebook = JSON.parse(read(chapterPath));
+    notebook.cells[0].outputs = [{ output_type: "stream", name: "stdout", text: "run" }];
+    Object.assign(notebook.cells[0].metadata, metadata);
+    edit(chapterPath, JSON.stringify(notebook));
+  };
+  saveWith({ tags: [], slideshow: { slide_type: "" }, editable: true });
+  commit("course", { [chapterPath]: chapter({ minutes: 6 }) });
+  expect([await update(), read(chapterPath)]).toEqual(["", chapter({ minutes: 6 })]);
+  const marks = { tags: ["mine"], slideshow: { slide_type: "slide" } };
+  edit(chapterPath, chapter({ minutes: 9 }));
+  saveWith(marks);
+  commit("course", { [chapterPath]: chapter({ source: "new();", minutes: 7 }) });
+  expect(await update()).toContain("You both changed distlab.minutes in the metadata of the chapter");
+  expect(parseChapter(Buffer.from(read(chapterPath)))).toMatchObject({
+    cells: [{ source: "new();", metadata: marks }],
+    metadata: { distlab: { minutes: 7 } },
+  });
 });

@@ -195,3 +195,52 @@ test("an answer that the reader has written into a chapter's cell counts, as in 
   expect((await reader.loadMap()).map.chapters[0]!.predictions).toEqual([{ id: question.id, answered: true }]);
   expect(await reader.settledPredictions()).toMatchObject([{ answer: "no", isRight: true }]);
 });
+
+test("a notebook is saved only over the version that it is based on, and a deleted one is backed up", async () => {
+  const reader = await visit("v1", old);
+  const { hash } = await reader.loadNotebook(path, true);
+  const saved = await reader.saveNotebook(path, notebook({ one: "first tab" }), hash);
+  expect(await reader.saveNotebook(path, notebook({ one: "second tab" }), hash)).toBeNull();
+  expect(await reader.loadNotebook(path, true)).toEqual(saved);
+  expect(await reader.courseText("05-two-generals")).toEqual(notebook(old));
+
+  const own = "notebooks/my-notes.ipynb";
+  const cells = [
+    { id: "a", cell_type: "markdown", metadata: {}, source: "Before.\n## On locks" },
+    { id: "b", cell_type: "markdown", metadata: {}, source: "# Later" },
+  ];
+  const notes = { ...notebook({}), cells };
+  await reader.saveNotebook(own, notes, null);
+  expect(await reader.saveNotebook(own, notebook(old), null)).toBeNull();
+  expect(await ownNotebooks(reader)).toMatchObject([{ id: "my-notes", path: own, title: "On locks" }]);
+  await reader.deleteNotebook(own);
+  await expect(open(reader, own)).rejects.toThrow(`There is no "${own}" here.`);
+  const [backup] = await reader.store.list(".distlab/kept/notebooks");
+  expect((await reader.store.read(backup!))!.text).toBe(JSON.stringify(notes));
+});
+
+test("a backup is named after the time of its edit, and one with only some of the edits does not stand in for it", async () => {
+  const reader = await visit("v1", old);
+  for (const two of ["old", "mine, too"]) {
+    const text = JSON.stringify(notebook({ ...old, one: "mine", two }));
+    await reader.store.write(`.distlab/${path}`, text, new Date(2026, 4, 13, 14, 5).toISOString());
+    await reader.originalChapter("05-two-generals");
+  }
+  const backup = {
+    id: expect.stringMatching(/^two-generals-2026-05-/i),
+    title: "Two generals (your version of 13 May 2026, 14:05)",
+  };
+  expect(await ownNotebooks(reader)).toMatchObject([backup, backup]);
+});
+
+test("saving, updating and loading one chapter leaves the merge bases of the others", async () => {
+  const [bases, other] = [".distlab/chapter-bases.json", "notebooks/01-a.ipynb"];
+  const first = await visit("v1", old);
+  await first.store.write(bases, JSON.stringify({ [other]: "here" }));
+  await first.saveNotebook(path, notebook(old), undefined);
+  const second = await visit("v2", newer, first);
+  await open(second);
+  await first.store.write(bases, JSON.stringify({ [other]: "there" }));
+  await second.importWorkText(await (await first.createWorkFile()).text());
+  expect(JSON.parse((await second.store.read(bases))!.text)[other]).toBe("here");
+});

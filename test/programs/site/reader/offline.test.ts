@@ -14,8 +14,7 @@ function cacheOf(texts: Record<string, string>) {
       const { href } = new URL(address, site);
       return known.has(href) ? new Response(known.get(href)) : undefined;
     },
-    // These tests are about what goes.
-    put: async () => undefined,
+    put: vi.fn<(url: URL) => Promise<void>>(async () => undefined),
     delete: async ({ url }: { url: string }) => known.delete(url),
   };
 }
@@ -70,4 +69,28 @@ test("fetching ahead ends when the host says that it is asked too much", async (
   });
   await visit(cacheOf({}));
   expect(asked).toHaveLength(2);
+});
+
+test("a visit keeps the open chapter's files first, then all others but the large and rare ones", async () => {
+  const names = [
+    "notebooks/01-a.ipynb",
+    "notebooks/02-b.ipynb",
+    "vega.js",
+    "pglite.data",
+    "initdb.wasm",
+    "one-file.html",
+  ];
+  const course = { map: { chapters: [{ id: "01-a" }, { id: "02-b" }, { id: "03-missing" }] } };
+  publish({ "course.json": course, ...Object.fromEntries(names.map((name) => [name, ""])) });
+  document.documentElement.dataset["chapter"] = "02-b";
+  const plain = fetch;
+  vi.stubGlobal("fetch", async (url: URL) => (/json|missing/.test(url.href) ? plain(url) : new Response("")));
+  const [cache, locks] = [cacheOf({}), locksOf()];
+  const request = vi.spyOn(locks, "request");
+  await visit(cache, locks);
+  expect(cache.put.mock.calls.map(([url]) => url.pathname).join(" ")).toBe(
+    "/ /index.html /list.json /frame.html /parts/course.json /parts/notebooks/02-b.ipynb /parts/vega.js " +
+      "/01-a.html /02-b.html /parts/notebooks/01-a.ipynb",
+  );
+  expect(request).toHaveBeenCalledWith("distlab:version:/list.json", { mode: "shared" }, expect.any(Function));
 });

@@ -1,5 +1,6 @@
 /** What a reader writes stays in the browser, whatever other tabs write, and the reader is told where it may not. */
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { parseHTML } from "linkedom";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { newReader, publish } from "./browser";
 import { keepFiles } from "./databases";
 
@@ -113,4 +114,36 @@ test("what the page keeps beside the files is a named site's own, and stays wher
     return (await import("../../../../app/page/state/storage/namespaced-key")).namespacedKey("draft:");
   };
   expect([await keyWith({}), await keyWith({ name: "spring" })]).toEqual(["distlab:draft:", "distlab-spring:draft:"]);
+});
+
+test("a named site has a database of its own", async () => {
+  keepFiles();
+  const open = vi.spyOn(indexedDB, "open");
+  await newReader();
+  expect(open.mock.calls).toEqual([["distlab:test", 1]]);
+});
+
+test("a file that the host refuses, or that the browser does not load while it is online, is named", async () => {
+  const { loadMap } = await newReader();
+  vi.stubGlobal("fetch", async () => new Response("", { status: 503 }));
+  await expect(loadMap()).rejects.toThrow("parts/course.json could not be loaded (status 503); reload the page");
+  vi.stubGlobal("fetch", async (_: URL, { method }: RequestInit) =>
+    method === "HEAD" ? new Response() : Promise.reject(new TypeError("Failed to fetch")),
+  );
+  await expect(loadMap()).rejects.toThrow("the browser did not load parts/course.json. An extension");
+});
+
+test("a banner shows from ten seconds without an answer of the storage, until the last request has ended", async () => {
+  const { reportingStall } = await import("../../../../app/page/client/site/stalled-storage");
+  const { document } = parseHTML("<html><body></body></html>");
+  vi.stubGlobal("document", document);
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  for (const seconds of [1, 11, 12]) void reportingStall(new Promise((resolve) => setTimeout(resolve, 1000 * seconds)));
+  const shown: number[] = [];
+  for (let second = 1; second < 20; second += 1) {
+    await vi.advanceTimersByTimeAsync(1000);
+    if (document.body.textContent!.includes("has not answered for 10 seconds")) shown.push(second);
+  }
+  expect(shown).toEqual([10, 11]);
 });

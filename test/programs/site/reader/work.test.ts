@@ -98,3 +98,76 @@ test("wherever loading a file is cut short, loading it again gives each chapter 
     expect(JSON.parse((await store.read(".distlab/chapter-bases.json"))!.text)).toEqual(bases);
   }
 });
+
+const fileOf = (files: object): string => JSON.stringify({ distlabWork: 1, files });
+
+test("backups are not counted as loaded, a replaced answer keeps its time, and work that is in no file stays so", async () => {
+  vi.setSystemTime(at(0));
+  const reader = await newReader();
+  await reader.store.write(path, "here", at(1));
+  const files = {
+    [path]: { text: "there", at: at(3) },
+    ".distlab/kept-answers.json": { text: JSON.stringify({ [id]: [{ at: at(2), content: "kept" }, {}] }), at: at(4) },
+  };
+  expect(await reader.importWorkText(fileOf(files))).toEqual({ count: 1, damaged: [] });
+  expect(await reader.answerBackups(id)).toEqual([
+    { at: at(2), content: "kept" },
+    { at: at(1), content: "here" },
+  ]);
+  await expect(reader.store.read(".distlab/saved-file.json")).resolves.toBeNull();
+  await reader.recordExport(at(2));
+  expect(await reader.hasUnexportedWork()).toBe(true);
+  await reader.recordExport(at(3));
+  expect(await reader.hasUnexportedWork()).toBe(false);
+  expect((await reader.importWorkText(fileOf({ [path]: { text: "there", at: at(5) } }))).count).toBe(0);
+});
+
+test("the unsaved texts of an answer travel as its earlier versions", async () => {
+  const [home, work] = [await newReader(), await newReader()];
+  vi.setSystemTime(at(1));
+  for (const text of ["one", "two"])
+    localStorage.setItem(`distlab:draft:${text}:${path}`, JSON.stringify({ text, base: "" }));
+  await work.importWorkText(await (await home.createWorkFile()).text());
+  expect(await earlier(work)).toEqual(["two", "one"]);
+});
+
+test("a file moves the reader on, but not back to an older position or away from an unfinished step", async () => {
+  const reader = await newReader();
+  const progress = (lastAt: string, cell: string) =>
+    JSON.stringify({ chapters: { "01-a": { openedAt: at(0), lastAt, cell } } });
+  await reader.store.write(".distlab/progress.json", progress(at(2), "here"));
+  Object.assign(localStorage, {
+    "distlab:place:01-a": "here@40",
+    "distlab:evening": JSON.stringify({ current: "backup", done: ["lost-message"] }),
+    "distlab:seen:notebooks/mine.ipynb": "of the replaced notebook",
+  });
+  const load = async (done: string) => {
+    const state = { evening: { current: "vote", done: [done] }, results: { "notebooks/mine.ipynb": [null, "loaded"] } };
+    await reader.importWorkText(
+      fileOf({
+        "notebooks/mine.ipynb": { text: "{}", at: at(1) },
+        ".distlab/progress.json": { text: progress(at(1), "there"), at: at(1) },
+        ".distlab/browser.json": { text: JSON.stringify(state), at: at(1) },
+      }),
+    );
+  };
+  await load("safe-retry");
+  expect({ ...localStorage }).toEqual({
+    "distlab:place:01-a": "here@40",
+    "distlab:evening": JSON.stringify({ current: "backup", done: ["lost-message", "safe-retry"] }),
+    "distlab:texts:notebooks/mine.ipynb": "loaded",
+  });
+  await load("backup");
+  expect(JSON.parse(localStorage.getItem("distlab:evening")!).current).toBe("vote");
+});
+
+test.each([
+  ["{}", "this is no file of saved work"],
+  ['{"distlabWork":2}', "a newer version of the course has saved this file"],
+  [fileOf({ [path]: { text: "", at: "never" } }), `is damaged at "${path}"`],
+  [fileOf({ [path]: { at: at(1) } }), `is damaged at "${path}"`],
+  [fileOf({ "lib/exercises/a.ts": { text: "", at: at(1) } }), "is damaged"],
+  [fileOf({ "exercises/../a.ts": { text: "", at: at(1) } }), "is damaged"],
+])("%s is not loaded", async (text, message) => {
+  await expect((await newReader()).importWorkText(text)).rejects.toThrow(message);
+});

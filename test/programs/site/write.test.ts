@@ -36,3 +36,12 @@ test("a site can have a name, which its pages know", async () => {
   const { exitCode, error } = await commandLine().type("site", "--out", "out", "--name", 'Spring "27"');
   expect([exitCode, error]).toEqual([2, expect.stringContaining("Allowed are up to 40 small letters")]);
 });
+
+test("the folder of a first build that failed is not refused by the next", async () => {
+  // This course has no built page, so a build fails after it has prepared its folder.
+  const { root, type } = commandLine();
+  const failed = await type("site", "--out", "site");
+  expect(failed).toMatchObject({ exitCode: 1, error: expect.stringContaining("app/dist/page") });
+  expect(readdirSync(join(root, "site"))).toContain("parts");
+  expect(await type("site", "--out", "site")).toEqual(failed);
+});

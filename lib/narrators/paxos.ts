@@ -113,14 +113,14 @@ function ending(end: NarratedMoment): Sentence | string {
   return { text: `In the end, ${sentences.join(" ")}`, messages };
 }
 
-/** How far a proposer's latest ballot has come. */
+/** The replies to its latest ballot that have reached a proposer. A value may be chosen before they do. */
 function tallyOf(moment: NarratedMoment, node: NodeId): MachineFact | undefined {
   const ballot = moment.sent("Prepare").findLast(({ from }) => from === node)?.message.ballot;
   if (!ballot) return undefined;
-  const acceptances = inBallot(moment.sent("Accepted"), ballot);
+  const acceptances = inBallot(moment.delivered("Accepted"), ballot).filter(({ to }) => to === node);
   const from = sendersOf(acceptances.length > 0 ? acceptances : inBallot(moment.delivered("Promise"), ballot));
   const of = moment.nodes.length;
-  const text = `${from.length} of ${of} ${acceptances.length > 0 ? "accepted" : "promised"} ${ballotText(ballot)}`;
+  const text = `heard: ${from.length} of ${of} ${acceptances.length > 0 ? "accepted" : "promised"} ${ballotText(ballot)}`;
   return { text, tally: { from, of, needed: majority(of) } };
 }
 

@@ -169,6 +169,11 @@ function ending(end: NarratedMoment): Sentence | string {
   });
   if (calls.length === 0) return election.ending(end);
   const answers = end.delivered("ClientReply").filter(({ message }) => message.done);
+  for (const node of end.nodes) {
+    const answered = new Set(answers.filter(({ to }) => to === node).map(({ message }) => message.serial));
+    const completed = end.history.filter(({ client, returned }) => client === node && returned !== undefined);
+    if (answered.size > completed.length) sentences.push(`An answer came only after ${node} had stopped waiting.`);
+  }
   return { text: `In the end, ${sentences.join(" ")}`, messages: firstOnEachLink(answers.toReversed()) };
 }
 

@@ -92,6 +92,13 @@ export const story: Story = {
         return value === (returned === undefined ? undefined : (result ?? "nothing"));
       },
     ],
+    [
+      /An answer came only after (\w+) had stopped waiting\./,
+      ({ all, run }, name) =>
+        all("deliver", "ClientReply").some(
+          ({ node, at, message }) => node === name && message.done && !run.history.some(({ client, returned }) => client === name && returned === at),
+        ),
+    ],
     ...election.claims,
   ],
   opposites: [

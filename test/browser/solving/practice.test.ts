@@ -98,6 +98,77 @@ test("a round is answered by mouse and keys, explained with its run, goes on aft
   }
 });
 
+const dotsOf = (card: Locator) => card.locator(".problem-dots").getAttribute("aria-label");
+const topOf = (card: Locator) => card.locator(".problem-top > b, .problem-top > b + span").allTextContents();
+const press = (card: Locator, name: string) => card.getByRole("button", { name, exact: true }).click();
+
+test("an extra problem does not count, and the next round has its own problems and score", async () => {
+  const { page, card } = await visit(chapter);
+  const solve = async ([problem, ...rest]: typeof round): Promise<void> => {
+    await answer(card, mark(problem!, []).right);
+    await poll(() => topOf(card)).toEqual(["Right", "Who can become the next leader?"]);
+    expect(await card.getByText(/Another like this|Read the rule again/).count()).toBe(0);
+    await press(card, rest.length > 0 ? "Next problem" : "End the round");
+    if (rest.length > 0) await solve(rest);
+  };
+  await answer(card, mistaken);
+  await press(card, "Another like this");
+  await poll(() => topOf(card)).toEqual(["Work it out", "One more like it"]);
+  await press(card, "Show me how");
+  await poll(() => topOf(card)).toEqual(["The answer", "Who can become the next leader?"]);
+  expect(await card.locator(".tick.is-missed").count()).toBe(0);
+  expect(await dotsOf(card)).toBe("1 of 4 answered, 0 right");
+  await poll(async () =>
+    Object.values((await site.ask("course/practice")) as object).toSorted(
+      (a, b) => Date.parse(a.at) - Date.parse(b.at),
+    ),
+  ).toMatchObject([
+    { answer: mistaken, isInRound: true },
+    { answer: [], isRight: false, isInRound: false },
+  ]);
+  await page.reload();
+  await solve(round.slice(1));
+  await card.getByText("A day after a miss").waitFor();
+  await press(card, "Another round");
+  await poll(() => topOf(card)).toEqual(["Work it out", "Problem 1 of 4"]);
+  expect(await dotsOf(card)).toBe("0 of 4 answered, 0 right");
+  await solve(roundOf(kindOf(id), 2));
+  await card.getByText("You solved 4 of 4.").waitFor();
+  await card.getByText("so you can go on").waitFor();
+});
+
+test("each choice is marked right, wrong or missed, and a problem with one answer takes one tick", async () => {
+  const { page, card } = await visit("");
+  const logs = { A: [1, 1, 2, 2, 2, 4], B: [1, 1, 2, 2, 2], C: [1, 1, 2], D: [1, 1, 3], E: [1] };
+  await page.goto(`${site.origin}/index.html#${fragmentOf({ kind: id, given: { logs, down: ["E"] } })}`);
+  await answer(card, []);
+  await card.getByText("Choose every server that can win first.").waitFor();
+  await answer(card, ["C", "B", "A", "C"]);
+  await poll(() => topOf(card)).toEqual(["Not quite", "Who can become the next leader? You said A and B."]);
+  expect(await card.locator(".problem-title").textContent()).toBe("A and D can win. B cannot win.");
+  expect(
+    await card.locator(".problem-choice").evaluateAll((all) => all.map((one) => one.getAttribute("aria-label"))),
+  ).toEqual(["A, right", "B, wrong", "C", "D, missed", "none of these"].map((text) => `Explain ${text}`));
+  expect(await card.locator(".problem-tabs button").allTextContents()).toEqual(["How D wins", "Why B loses"]);
+  expect(await card.getByRole("button", { pressed: true }).textContent()).toBe("How D wins");
+  expect(await card.getByText("Read the rule again").getAttribute("href")).toMatch(/raft-log.*who-may-become-leader$/);
+  await press(card, "Why B loses");
+  await card.getByText("B gets at most 2 of 5 votes").waitFor();
+  await press(card, "Another like this");
+  await poll(() => topOf(card)).toEqual(["Work it out", "Raft"]);
+
+  const clock = roundOf(kindOf("07-clocks/timestamps"), 1)[0]!;
+  const [right] = mark(clock, []).right;
+  const wrong = kindOf(clock.kind)
+    .choices(clock.given)
+    .find((choice) => choice !== right);
+  await page.goto(`${site.origin}/index.html#${fragmentOf(clock)}`);
+  await card.getByRole("radio", { name: wrong! }).click();
+  await card.getByRole("radio", { name: right! }).click();
+  await press(card, "Check");
+  await card.getByText("Right", { exact: true }).waitFor();
+});
+
 test("on a phone a link's problem is answered by touch, and a damaged link is refused", async () => {
   const { page, card } = await visit("", { viewport: { width: 390, height: 800 }, isMobile: true, hasTouch: true });
   const address = `${site.origin}/index.html#${fragmentOf(round[2]!)}`;
@@ -163,6 +234,7 @@ test("a miss comes back the next day, also after an export and an import, and th
   await cellOf(page, "ask").getByRole("button", { name: /%/ }).last().click();
   await cellOf(page, "ask").getByText("Two of five are no majority.").waitFor();
   expect(await dueOn(page, 1)).toMatch(/^0 of 0 /);
+  await page.getByText("No question is due.").waitFor();
   // The page has stayed open overnight.
   await page.clock.setSystemTime(new Date(2031, 0, 2, 9));
   await page.evaluate("dispatchEvent(new Event('focus'))");
@@ -192,5 +264,16 @@ test("a miss comes back the next day, also after an export and an import, and th
     "0 of 1 answered, 0 right",
     "0 of 2 answered, 0 right",
   ]);
+  await press(problem, "Show me how");
+  await press(problem, "Next question");
+  const prediction = other.getByRole("region", { name: "Prediction" });
+  await poll(() => topOf(prediction)).toEqual(["Predict again", "Raft"]);
+  expect(await prediction.getByRole("link").count()).toBe(0);
+  await press(prediction, "yes");
+  await prediction.getByText("You said: yes. The answer is: no. Two of five are no majority.").waitFor();
+  expect(await topOf(prediction)).toEqual(["Not quite", "Raft"]);
+  expect(await prediction.getByRole("link").getAttribute("href")).toMatch(/raft-log.*ask$/);
+  await press(prediction, "Finish");
+  await other.getByText("You got 0 of 2 right.").waitFor();
   expect(faults).toEqual([]);
 });

@@ -5,6 +5,7 @@ import { figure } from "../../../lib/draw/figure";
 import { fragmentOf, problemIn } from "../../../lib/problems/link";
 import { roundDrawing } from "../../../lib/problems/practise";
 import {
+  answerText,
   kindOf,
   mark,
   problemAfter,
@@ -122,4 +123,42 @@ test("a round that was begun in another order goes on without asking a problem t
   const answered = round.slice(2);
   while (answered.length < round.length) answered.push(problemAfter(kindOf(id), answered.length, answered));
   expect(answered.slice(2)).toEqual(round.slice(0, 2));
+});
+
+test("after a round comes the next, from its first problem", () => {
+  const both = [1, 2].flatMap((round) => roundOf(kindOf(id), round));
+  for (const count of [3, 4, 6]) expect(problemAfter(kindOf(id), count, both.slice(0, count))).toEqual(both[count]);
+});
+
+test("as text, only the latest answer is explained, and each is handed to the kernel with its place", async () => {
+  const round = roundOf(kindOf(id), 3);
+  const { given } = round[2]!;
+  const mistaken = Object.values(kindOf(id).mistakes)
+    .map((mistake) =>
+      kindOf(id)
+        .choices(given)
+        .filter((choice) => mistake.holds(given, choice)),
+    )
+    .find((answer) => mark(round[2]!, answer).hint)!;
+  const answers = [["D", "E"], mark(round[1]!, []).right, mistaken];
+  const drawing = roundDrawing(id, { round: 3, answers });
+  await expect(`${drawing}\n`).toMatchFileSnapshot("snapshots/marked-round.txt");
+  expect(drawing.toMimeBundle()["application/vnd.distlab.answers+json"]).toEqual(
+    answers.map((answer, at) => ({ id, given: round[at]!.given, answer, isRight: at === 1, place: 8 + at })),
+  );
+});
+
+test("only a call without answers and round becomes a card", () => {
+  const cards = [{}, { round: 1 }, { answers: [] }, { mine: [] }].map(
+    (options) => roundDrawing(id, options).toMimeBundle()["application/vnd.distlab.problem+json"],
+  );
+  const { title, setting } = kindOf(id).ask(roundOf(kindOf(id), 1)[0]!.given);
+  expect(cards).toEqual([{ id, title, setting }, undefined, undefined, undefined]);
+});
+
+test("an answer may be a number, and is quoted if it is a sentence", () => {
+  const reads = "11-quorums/read-result";
+  const answer = mark(roundOf(kindOf(reads), 1)[0]!, []).right.map(Number);
+  expect(String(roundDrawing(reads, { answers: [answer] }))).toMatch(/^1\. Right\./);
+  expect(answerText(["A → B", "P1 is in doubt", "copy 2"])).toBe("A → B, “P1 is in doubt” and copy 2");
 });

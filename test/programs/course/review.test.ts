@@ -51,6 +51,29 @@ test("at most five are offered, one for each kind, and the longest waiting first
   expect(dueQuestions({ ...none, attempts }, on(30))).toEqual([1, 3, 5, 7, 9].map((at) => ({ missed: attempts[at] })));
 });
 
+test("a prediction counts only its own later answers, and one without a time is due at once", () => {
+  const missed = { id: "05-x/one", setting: "", choices: ["yes", "no"], right: "yes", isRight: false };
+  const predictions = [
+    { id: "05-x/other", at: on(1).toISOString() },
+    { id: missed.id, at: on(10).toISOString() },
+  ];
+  const repeated = [attempt(3, false, missed.id), attempt(11, true, "05-x/other")];
+  const attempts = [...repeated.map((one) => ({ ...one, given: undefined })), attempt(11, true, missed.id)];
+  expect(dueDay({ settled: [missed], predictions, attempts })).toBe(11);
+  expect(dueDay({ settled: [missed] })).toBe(0);
+  expect(dueDay({ settled: [{ ...missed, right: "42" }] })).toBeUndefined();
+});
+
+test("each kind waits from the day of its own last answer, and comes back with its last miss", () => {
+  const attempts = [attempt(1, false, "a"), attempt(9, true, "a"), attempt(10, false, "b")];
+  const dueOn = (day: number) => dueQuestions({ ...none, attempts }, on(day));
+  expect([10, 11, 12].map(dueOn)).toEqual([
+    [],
+    [{ missed: attempts[2] }],
+    [{ missed: attempts[2] }, { missed: attempts[0] }],
+  ]);
+});
+
 test("an import unites the attempts of two copies, also when it is repeated, and passes over damaged ones", async () => {
   const text = JSON.stringify({ a: attempt(1, false), b: { ...attempt(2, true), at: "soon" }, c: null });
   const theirs = new MemoryStore({ ".distlab/practice.json": { text, at: on(1).toISOString() } });

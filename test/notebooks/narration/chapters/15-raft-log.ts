@@ -96,7 +96,10 @@ export const story: Story = {
       /An answer came only after (\w+) had stopped waiting\./,
       ({ all, run }, name) =>
         all("deliver", "ClientReply").some(
-          ({ node, at, message }) => node === name && message.done && !run.history.some(({ client, returned }) => client === name && returned === at),
+          ({ node, at, message }) =>
+            node === name &&
+            message.done &&
+            !run.history.some(({ client, returned }) => client === name && returned === at),
         ),
     ],
     ...election.claims,

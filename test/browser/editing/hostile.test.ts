@@ -32,7 +32,11 @@ beforeAll(async () => {
   course = fixtureCourse(`http://127.0.0.1:${(evil.address() as AddressInfo).port}`);
   server = await serve(course);
   context = await newContext(browser, server);
-  context.on("response", (response) => answers.push({ url: response.url(), frame: response.frame().url() }));
+  context.on("response", (response) => {
+    // A site's service worker has no frame.
+    const receiver = response.request().serviceWorker() ?? response.frame();
+    answers.push({ url: response.url(), frame: receiver.url() });
+  });
   opened = await open(context, server, "06-failure-detection");
   await cellOf(opened.page, "vega").getByText("This chart cannot be drawn").nth(2).waitFor();
   await opened.page.frameLocator(".html-frame").first().locator("#out").waitFor();

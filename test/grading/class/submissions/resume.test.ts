@@ -12,7 +12,7 @@ import { exerciseFiles } from "../../../../lib/grade/loader";
 import { schemaFaults } from "../formats/schemas";
 import { half, handedIn, id, root } from "./class";
 
-const samples = ["stored/Bob.json", "../../../formats/4/graded.json"];
+const samples = ["stored/Bob.json", "../../../formats/4/graded.json", "../../../formats/7/graded.json"];
 
 test.each(samples)("%s is taken as it is, and every report can be made of it", async (sample) => {
   const out = mkdtempSync(join(tmpdir(), "distlab-resume-"));

@@ -55,8 +55,6 @@ export class FakeKernel implements Kernel {
 export interface CommandLineOptions {
   /** Chapters' text forms by their names. */
   readonly chapters?: Readonly<Record<string, string>>;
-  /** Another course, for commands that only read it. They still run in the temporary folder. */
-  readonly course?: string;
   readonly environment?: Environment;
   /** Default false. */
   readonly terminal?: boolean;

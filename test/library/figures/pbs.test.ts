@@ -1,4 +1,5 @@
 /** Published figures: probabilistically bounded staleness. */
+// @module-tag long
 import { describe, expect, test } from "vitest";
 import { createRandom, pbsFits, simulatePbs } from "distlab";
 

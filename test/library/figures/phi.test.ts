@@ -2,6 +2,7 @@
  * What phi promises: at phi 1, 2, 3 a suspicion is wrong in 10, 1, 0.1% of cases, if the model of arrivals holds.
  * First the formula by itself, with a known mean and deviation; then the whole detector, which has to learn them.
  */
+// @module-tag long
 import { describe, expect, test } from "vitest";
 import { createPhiDetector, createRandom, latency, phi, phiDetector, recordHeartbeat, simulate } from "distlab";
 import type { Latency, PhiDetectorState } from "distlab";

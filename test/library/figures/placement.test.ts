@@ -1,4 +1,5 @@
 /** Published figures of placement: how uneven a ring is, and how likely copysets lose data. */
+// @module-tag long
 import { describe, expect, test } from "vitest";
 import { chanceOfAny, chanceOfDataLoss, createHashRing, nodeNames, ringShares, ringStandardError } from "distlab";
 

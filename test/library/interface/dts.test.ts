@@ -2,6 +2,7 @@
  * What a notebook sees of the built library: declarations that the TypeScript inside tslab understands, and an import
  * that does not load what a cell may never need.
  */
+// @module-tag long
 import { spawnSync } from "node:child_process";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
@@ -89,11 +90,11 @@ describe("declarations", () => {
     expect(declarations.length).toBeGreaterThan(10);
   });
 
-  test.each([true, false])("are understood, with strict %s", { tags: "long" }, (strict) => {
+  test.each([true, false])("are understood, with strict %s", (strict) => {
     expect(faults(declarations, strict)).toEqual([]);
   });
 
-  test("what a newer TypeScript brought is found, each in its own file", { tags: "long" }, () => {
+  test("what a newer TypeScript brought is found, each in its own file", () => {
     const newer = {
       good: "export type A<T> = readonly T[];",
       infer: "export declare function f<T>(x: NoInfer<T>): T;",
@@ -127,7 +128,7 @@ describe("declarations", () => {
     expect(all.filter(({ comment }) => comment.length === 0).map(({ name }) => name)).toEqual([]);
   });
 
-  test("a notebook's first line finds the library by its name", { tags: "long" }, () => {
+  test("a notebook's first line finds the library by its name", () => {
     const [good, bad] = [join(root, "good-cell.ts"), join(root, "bad-cell.ts")];
     const found = faults([], false, {
       [good]: 'import { step, canonical } from "distlab";\nexport const fine: string = canonical(1);\nstep;\n',
@@ -166,7 +167,7 @@ describe("a node's state has its protocol's type", () => {
     'always("sells", (world: WorldOf<typeof shop>) => world.state("till")!.sold < 5);',
   ];
 
-  test("so that no cast is needed, and without null checks no mark either", { tags: "long" }, () => {
+  test("so that no cast is needed, and without null checks no mark either", () => {
     expect(wrong(lines, true)).toEqual([]);
     expect(
       wrong(
@@ -213,7 +214,7 @@ describe("importing the library", () => {
     expect(loaded).toEqual(["seedrandom"]);
   });
 
-  test("a heavy package that is loaded would be seen", { tags: "long" }, () => {
+  test("a heavy package that is loaded would be seen", () => {
     expect(packagesLoadedBy('require("distlab"); require("typescript")')).toContain("typescript");
   });
 });

@@ -1,4 +1,5 @@
 /** What *Show code* shows of Raft: the paper's rules, as they ran, and only the extensions that a run uses. */
+// @module-tag long
 import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, relative } from "node:path";

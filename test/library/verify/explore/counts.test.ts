@@ -1,4 +1,5 @@
 /** Exact numbers of states: published ones, and our own protocols'. */
+// @module-tag long
 import { describe, expect, test } from "vitest";
 import {
   resourceManagers,

@@ -1,4 +1,5 @@
 /** Symmetry: true orbits, the same verdicts, and nothing believed that is not so. */
+// @module-tag long
 import { describe, expect, test } from "vitest";
 import { canonical } from "../../../../lib/model/data";
 import { always, sometimes } from "../../../../lib/protocol";

@@ -265,9 +265,9 @@ function scriptLinks(outputs) {
     ...new Set(names.flatMap((name) => withImports(outputs, findOutputFile(outputs, `${name}-`, ".js")))),
   ];
   const scripts = scriptsOf("editor", "markdown", "start");
-  const isFurther = (name) => !scripts.includes(name);
-  const serverScripts = scriptsOf("server").filter(isFurther);
-  const siteScripts = scriptsOf("open-kernel", "readers-work", "analysis").filter(isFurther);
+  const isNotShared = (name) => !scripts.includes(name);
+  const serverScripts = scriptsOf("server").filter(isNotShared);
+  const siteScripts = scriptsOf("open-kernel", "readers-work", "analysis").filter(isNotShared);
   return [
     ...scripts.map((name) => `<link rel="modulepreload" href="${name}" />`),
     ...serverScripts.map((name) => `<link rel="modulepreload" href="${name}" data-for="server" />`),

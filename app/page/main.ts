@@ -18,7 +18,7 @@ async function start(): Promise<void> {
   const isPrerendered = document.querySelector("#known") !== null;
   if (isPrerendered) await waitForPaint();
   preloadScripts();
-  // A server has its own kernels and grader, so its pages do not load the tab's.
+  // Only a static site runs and grades code in the browser, so a server's page skips that download.
   const isSite = document.querySelector('meta[name="distlab-site"]') !== null;
   const tabKernels = isSite ? await import("./client/open-kernel") : undefined;
   if (isPrerendered) {

@@ -104,7 +104,7 @@ function revealIfCutOff(container: HTMLElement, player: PagePlayer): void {
   if (player.bottom - innerHeight >= height / 4) scrollPlayerIntoView(container, player, "top");
 }
 
-/** Set before any player is mounted. */
+/** The lazily loaded module with the player's panel and menu. `loadPlayer` sets it before any player is mounted. */
 let playerParts: typeof import("./page-player");
 
 /** Reads a run's model, and imports the modules that play it. */

@@ -59,7 +59,7 @@ function isPlainLeaf(value: unknown): boolean {
 }
 
 function copyFrozen(source: Container, depth: number): Container | typeof notPlain {
-  if (isDeeplyFrozen(source)) return source;
+  if (isDeeplyFrozen(source, depth)) return source;
   if (depth > maxDepth) return notPlain;
   return Array.isArray(source) ? copyArray(source, depth) : copyObject(source, depth);
 }

@@ -85,8 +85,10 @@ export function checkList(option: string, value: unknown): void {
  * @throws OptionError that names the option and suggests the closest valid name, or lists all valid names
  */
 export function refuseUnknown(path: string, options: object, validNames: readonly string[]): void {
-  for (const [name, value] of Object.entries(options)) {
-    if (value === undefined || validNames.includes(name)) continue;
+  for (const name of Object.keys(options)) {
+    if (validNames.includes(name)) continue;
+    const value: unknown = Reflect.get(options, name);
+    if (value === undefined) continue;
     const fullPath = (option: string): string => (path === "" ? option : `${path}.${option}`);
     const suggestion = nearest(name, validNames);
     const advice =

@@ -428,10 +428,10 @@ class LinkFaults {
   }
 
   private linksBetween(from: readonly TimedNode[], to: readonly TimedNode[]): readonly Link<TimedNode>[] {
-    const { network } = this;
-    return from.flatMap((sender) =>
-      to.filter((receiver) => receiver !== sender).map((receiver) => network.link(sender, receiver.id)!),
-    );
+    const links: Link<TimedNode>[] = [];
+    for (const sender of from)
+      for (const receiver of to) if (receiver !== sender) links.push(this.network.link(sender, receiver.id)!);
+    return links;
   }
 
   private recordCutChange(fault: Fault, kind: "cut" | "heal", { links, groups }: Cut): void {

@@ -70,8 +70,6 @@ export class Link<Node extends SimulatedNode> {
   private readonly overrides: LinkOptions[] = [];
   private sampleLatency!: () => number;
   private sampleCopyLatency!: () => number;
-  private lossRandom!: () => number;
-  private duplicationRandom!: () => number;
   /** Whether only latency applies: the fast path. */
   private hasOnlyLatency = true;
   private effectiveOptions!: Required<Omit<LinkOptions, "latencyMs">>;
@@ -117,6 +115,7 @@ export class Link<Node extends SimulatedNode> {
 
   private samplerOf(latency: Distribution, purpose: StreamPurpose): () => number {
     const { latencyFactor } = this;
+    if (latency.kind === "fixed") return () => latencyFactor * latency.ms;
     // Seeding a stream is slow, and faults touch many links that carry no message.
     let sample: (() => number) | undefined;
     return () => {
@@ -139,11 +138,7 @@ export class Link<Node extends SimulatedNode> {
       bandwidthBytesPerMs: merged.bandwidthBytesPerMs ?? Infinity,
     };
     const { loss, duplication, corruption, reordering, ordered, bandwidthBytesPerMs } = this.effectiveOptions;
-    if (loss > 0) this.lossRandom = this.stream("loss").next;
-    if (duplication > 0) {
-      this.duplicationRandom = this.stream("duplication").next;
-      this.sampleCopyLatency = this.samplerOf(latency, "copies");
-    }
+    if (duplication > 0) this.sampleCopyLatency = this.samplerOf(latency, "copies");
     this.hasBandwidth = bandwidthBytesPerMs < Infinity;
     this.hasOnlyLatency =
       loss + duplication + corruption + reordering === 0 && !ordered && !this.hasBandwidth && this.faults.length === 0;
@@ -177,7 +172,7 @@ export class Link<Node extends SimulatedNode> {
   /** Applies everything but latency: loss, reordering, corruption, bandwidth, duplication, faults and FIFO order. */
   private applyImpairments(outcome: SendOutcome, nowMs: number, message: Data, bytes: number): void {
     const { loss, duplication, reordering, corruption, ordered } = this.effectiveOptions;
-    const isLost = loss > 0 && this.lossRandom() < loss;
+    const isLost = loss > 0 && this.stream("loss").next() < loss;
     if (reordering > 0) {
       const random = this.stream("reordering");
       const extraDelayMs = random.next() * this.effectiveOptions.reorderingMs;
@@ -186,7 +181,7 @@ export class Link<Node extends SimulatedNode> {
     outcome.corrupt = corruption > 0 && this.stream("corruption").next() < corruption;
     const waitsMs = this.hasBandwidth ? this.transmit(nowMs, bytes) : 0;
     outcome.arrivesMs += waitsMs;
-    if (duplication > 0 && this.duplicationRandom() < duplication) {
+    if (duplication > 0 && this.stream("duplication").next() < duplication) {
       outcome.copyArrivesMs = nowMs + waitsMs + this.sampleCopyLatency();
     }
     outcome.lostBy = "loss";
@@ -309,6 +304,7 @@ function corruptLeaf(value: number | string, random: Random): number | string {
 export function messageBytes(message: Data): number {
   const text = JSON.stringify(message);
   let bytes = text.length;
+  if (!/[\u0080-\uffff]/.test(text)) return bytes;
   for (let index = 0; index < text.length; index++) {
     const unit = text.charCodeAt(index);
     // Two units of UTF-16 that are one character (a surrogate pair) have four bytes: two for each unit.

@@ -1,6 +1,7 @@
 /** `sweep`: one measurement over many seeds and settings, as rows for a chart. */
 import type { Data } from "../protocol";
 import { checkCount, checkList, OptionError } from "../options/errors";
+import { withDeterminismChecks } from "../step/machine";
 import { StatusLine } from "../text/status-line";
 
 /** The parameter grid of a sweep. `seeds` is a list of seeds, or a count starting from seed 1. Default: seed 1. */
@@ -37,14 +38,19 @@ export function sweep<const G extends Grid, Measurement>(
   const rows: Record<string, unknown>[] = [];
   const progress = new Progress("sweep", allSettings.length * seeds.length);
   let doneCount = 0;
-  try {
+  const measureAll = (): void => {
     for (const settings of allSettings) {
       for (const seed of seeds) {
         const measurement: unknown = measureOne(measure as Measure, seed, settings);
-        if (measurement !== undefined) rows.push({ ...settings, seed, ...fieldsOf(measurement) });
+        // Spreading two objects would take a twentieth of a short run's time.
+        if (measurement !== undefined) rows.push(Object.assign({}, settings, { seed }, fieldsOf(measurement)));
         progress.tell(++doneCount);
       }
     }
+  };
+  try {
+    // The runs share one set of wrappers around the built-ins.
+    withDeterminismChecks(measureAll);
   } finally {
     progress.end();
   }

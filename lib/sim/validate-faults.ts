@@ -147,6 +147,14 @@ const checksByKind: { readonly [Kind in Fault["kind"]]: { readonly [field: strin
   duplicate: { ...messageChecks, afterMs: checkTime, "atMs?": checkTime },
 };
 
+/** The same table, parsed once: an adversary adds many faults to each run. */
+const fieldsByKind = new Map(
+  Object.entries(checksByKind).map(([kind, checks]) => [
+    kind,
+    Object.entries(checks).map(([field, check]) => ({ name: field.replace("?", ""), isOptional: field.endsWith("?"), check })),
+  ]),
+);
+
 /** @throws OptionError naming the first fault that is wrong, with the option, its value and what is allowed */
 export function checkFaults(faults: readonly Fault[], nodes: readonly NodeId[], clients: readonly NodeId[]): void {
   if (!Array.isArray(faults)) throw new OptionError("faults", faults, "a list: [crash(…), partition(…)]");
@@ -156,20 +164,17 @@ export function checkFaults(faults: readonly Fault[], nodes: readonly NodeId[], 
 
 /** Validates one fault, which errors name by `path`. @throws OptionError */
 export function checkFault(fault: Fault, path: string, names: NodeNames): void {
-  const checks = Object.hasOwn(checksByKind, (fault as Fault | null)?.kind ?? "")
-    ? checksByKind[fault.kind]
-    : undefined;
-  if (!checks)
+  const fields = fieldsByKind.get((fault as Fault | null)?.kind ?? "");
+  if (!fields)
     throw new OptionError(
       path,
       fault,
       `a fault from crash, pause, partition and so on; its kind can be ${Object.keys(checksByKind).join(", ")}`,
     );
-  refuseUnknown(path, fault, ["kind", ...Object.keys(checks).map((field) => field.replace("?", ""))]);
+  refuseUnknown(path, fault, ["kind", ...fields.map(({ name }) => name)]);
   const values = fault as unknown as { readonly [field: string]: unknown };
-  for (const [field, check] of Object.entries(checks)) {
-    const name = field.replace("?", "");
-    if (values[name] !== undefined || name === field) check(`${path}.${name}`, values[name], names);
+  for (const { name, isOptional, check } of fields) {
+    if (values[name] !== undefined || !isOptional) check(`${path}.${name}`, values[name], names);
   }
   for (const name of ["untilMs", "healAtMs", "restartAtMs"])
     checkAfter(`${path}.${name}`, values["atMs"], values[name]);

@@ -17,6 +17,7 @@ const linkOptions = {
   ordered: unchecked.by(checkBoolean).optional(),
   bandwidthBytesPerMs: unchecked.by((name, value) => value === Infinity || checkPositive(name, value)).optional(),
 } satisfies TableFor<LinkOptions>;
+const networkOptions = { ...linkOptions, ...uncheckedOptions(["links", "countBytes"]) };
 
 export function checkNetwork(network: NetworkOptions, nodes: readonly NodeId[]): void {
   if (typeof network !== "object" || network === null) {
@@ -24,7 +25,8 @@ export function checkNetwork(network: NetworkOptions, nodes: readonly NodeId[]):
   }
   const { links = {}, countBytes = false, ...defaultOptions } = network;
   checkBoolean("network.countBytes", countBytes);
-  checkLink(defaultOptions, "network", ["links", "countBytes"]);
+  readOptions(networkOptions, defaultOptions, "network");
+  checkOrdering(defaultOptions, "network");
   for (const [name, options] of Object.entries(links)) {
     const [from = "", to = "", ...rest] = name.split("->");
     if (rest.length > 0 || !nodes.includes(from) || !nodes.includes(to)) {
@@ -36,7 +38,11 @@ export function checkNetwork(network: NetworkOptions, nodes: readonly NodeId[]):
 
 /** @param extraNames further option names that are allowed in the same object */
 export function checkLink(link: LinkOptions, path: string, extraNames: readonly string[] = []): void {
-  readOptions({ ...linkOptions, ...uncheckedOptions(extraNames) }, link, path);
+  readOptions(extraNames.length === 0 ? linkOptions : { ...linkOptions, ...uncheckedOptions(extraNames) }, link, path);
+  checkOrdering(link, path);
+}
+
+function checkOrdering(link: LinkOptions, path: string): void {
   if (link.ordered === true && (link.reordering ?? 0) > 0) {
     throw new OptionError(
       `${path}.reordering`,

@@ -331,6 +331,7 @@ function firstDifference(before: unknown, after: unknown, path: string): string 
     return before === after ? undefined : `${path} from ${JSON.stringify(before)} to ${JSON.stringify(after)}`;
   }
   for (const field of new Set([...Object.keys(before), ...Object.keys(after)])) {
+    if (before[field] === after[field]) continue;
     const difference = firstDifference(
       before[field],
       after[field],

@@ -7,7 +7,8 @@ import type { Entry } from "../../protocols/raft/raft";
 import type { RaftElectionOut, RaftElectionState } from "../../protocols/raft/raft-election";
 import { serverOf } from "../../protocols/raft/complete";
 import type { CompleteServer, RaftHandlers } from "../../protocols/raft/complete";
-import { entriesFrom, entryAt, lastIndex, truncateAfter } from "../../structures/log";
+import { entriesFrom, lastIndex, truncateAfter } from "../../structures/log";
+import type { ChunkedLog } from "../../structures/log";
 import type { RequestVoteAnswer } from "../../exercise-types/14-raft-election";
 import type { AdvanceCommitAnswer, AppendEntriesAnswer, LogEntry } from "../../exercise-types/15-raft-log";
 
@@ -62,18 +63,12 @@ export function appendWith(answer: AppendEntriesAnswer): Pick<RaftHandlers, "app
       const fullServer = serverOf(state, out, config);
       fullServer.adoptHigherTerm(term);
       if (term === state.currentTerm) fullServer.follow(leader);
-      const localEntries = entriesFrom(state.log, 1);
-      // If the request repeats a logged entry, prefer the log's object, because logs are compared by identity below.
-      const entryByCommand = new Map([...entries, ...localEntries].map((entry) => [toLogEntry(entry).command, entry]));
       const { currentTerm, commitIndex } = state;
-      const simpleServer = { currentTerm, commitIndex, log: localEntries.map(toLogEntry) };
+      const simpleServer = { currentTerm, commitIndex, log: simpleLogOf(state.log) };
       const simpleRequest = { term, prevLogIndex, prevLogTerm, entries: entries.map(toLogEntry), leaderCommit };
       const { server, success } = answer.appendEntries(simpleServer, simpleRequest);
       if (success) {
-        replaceLog(
-          fullServer,
-          server.log.map(({ command }) => entryByCommand.get(command)!),
-        );
+        replaceLog(fullServer, server.log, entries);
         fullServer.commitUpTo(server.commitIndex);
       }
       const matchIndex = success ? prevLogIndex + entries.length : 0;
@@ -94,15 +89,31 @@ function toLogEntry(entry: Entry): LogEntry {
   return logEntry;
 }
 
-/** Replaces the log with `newEntries`, and saves it if it changed. */
-function replaceLog(fullServer: CompleteServer, newEntries: readonly Entry[]): void {
+const chunkCache = new WeakMap<readonly Entry[], readonly LogEntry[]>();
+
+/** The log as a new array in the exercises' format. Every message needs it, so each chunk is converted only once. */
+function simpleLogOf({ chunks }: ChunkedLog<Entry>): LogEntry[] {
+  const converted = [...chunks].map((chunk) => {
+    if (!chunkCache.has(chunk)) chunkCache.set(chunk, [...chunk].map(toLogEntry));
+    return chunkCache.get(chunk)!;
+  });
+  return ([] as LogEntry[]).concat(...converted);
+}
+
+/** Replaces the log with `newLog`, which is made of its own entries and the `received` ones. Saves it if it changed. */
+function replaceLog(fullServer: CompleteServer, newLog: readonly LogEntry[], received: readonly Entry[]): void {
   const { state } = fullServer;
+  const previous = state.log;
+  const oldLog = simpleLogOf(previous);
   let commonLength = 0;
-  while (commonLength < newEntries.length && newEntries[commonLength] === entryAt(state.log, commonLength + 1))
+  while (commonLength < newLog.length && newLog[commonLength]!.command === oldLog[commonLength]?.command)
     commonLength += 1;
-  if (commonLength === lastIndex(state.log) && commonLength === newEntries.length) return;
-  state.log = truncateAfter(state.log, commonLength);
-  for (const entry of newEntries.slice(commonLength)) fullServer.append(entry);
+  if (commonLength === oldLog.length && commonLength === newLog.length) return;
+  state.log = truncateAfter(previous, commonLength);
+  for (const { command } of newLog.slice(commonLength)) {
+    const hasCommand = (entry: Entry): boolean => toLogEntry(entry).command === command;
+    fullServer.append(received.find(hasCommand) ?? entriesFrom(previous, 1).find(hasCommand)!);
+  }
   fullServer.save();
 }
 
@@ -113,7 +124,7 @@ export function commitWith(answer: AdvanceCommitAnswer): Pick<RaftHandlers, "adv
       state.matchIndex[state.self] = lastIndex(state.log);
       const { self, currentTerm, commitIndex } = state;
       const matchIndex: { [server: NodeId]: number } = { ...state.matchIndex };
-      const log = entriesFrom(state.log, 1).map(toLogEntry);
+      const log = simpleLogOf(state.log);
       const members = [...state.members];
       const index = answer.advanceCommit({ self, members, currentTerm, log, commitIndex, matchIndex });
       if (index > commitIndex) serverOf(state, out, config).commitUpTo(index);

@@ -1,8 +1,8 @@
 /**
  * A real PostgreSQL inside this process, whose files are in a folder: PGlite, PostgreSQL compiled to WebAssembly.
  *
- * Prepared transactions, which two-phase commit needs, are off by default in PostgreSQL and take a restart to be turned
- * on; `openPostgres` does that. A transaction that was prepared survives closing and opening the folder, as it survives
+ * Prepared transactions, which two-phase commit needs, are off by default in PostgreSQL; `openPostgres` turns them
+ * on. A transaction that was prepared survives closing and opening the folder, as it survives
  * a crash. One trap: a plain `update` of a row that a prepared transaction holds waits for ever, and the whole process
  * with it; lock the row first with `for update nowait`, which fails with the code 55P03.
  *
@@ -27,7 +27,8 @@ const packageName = "@electric-sql/pglite";
 const maxPreparedTransactions = 10;
 
 interface PGliteClass {
-  create(options: { dataDir: string; loadDataDir?: Blob }): Promise<PGliteInstance>;
+  readonly defaultStartParams: readonly string[];
+  create(options: { dataDir: string; startParams?: readonly string[]; loadDataDir?: Blob }): Promise<PGliteInstance>;
 }
 
 /** Loads PGlite, or returns why it is unavailable. */
@@ -50,14 +51,9 @@ let emptyDatabase: Blob | undefined;
 
 async function openInFolder(pglite: PGliteClass, folder: string): Promise<PGliteInstance> {
   const isNew = !folder.includes("://") && !existsSync(folder);
-  if (isNew && emptyDatabase) return pglite.create({ dataDir: folder, loadDataDir: emptyDatabase });
-  let server = await pglite.create({ dataDir: folder });
-  const [setting] = (await server.query("show max_prepared_transactions")).rows;
-  if (setting?.["max_prepared_transactions"] === "0") {
-    await server.query(`alter system set max_prepared_transactions = ${maxPreparedTransactions}`);
-    await server.close();
-    server = await pglite.create({ dataDir: folder });
-  }
+  const startParams = [...pglite.defaultStartParams, "-c", `max_prepared_transactions=${maxPreparedTransactions}`];
+  if (isNew && emptyDatabase) return pglite.create({ dataDir: folder, startParams, loadDataDir: emptyDatabase });
+  const server = await pglite.create({ dataDir: folder, startParams });
   if (isNew) emptyDatabase = await server.dumpDataDir("none");
   return server;
 }

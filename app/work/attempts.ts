@@ -273,7 +273,8 @@ function currentHints(
  */
 function workingStage({ stage: previous = 1 }: AttemptRecord, result: ExerciseResult): number {
   const steps = result.ladder?.steps ?? [];
-  const builtStage = Math.min(previous - 1, steps.at(-1)?.stage ?? 0);
+  const laterStage = Math.max(previous - 1, stageReached(result) + 1);
+  const builtStage = Math.min(laterStage, steps.at(-1)?.stage ?? 0);
   const hasLaterWork = steps.some(({ stage, state }) => stage >= builtStage && state === "passed");
   return Math.max(stageReached(result), hasLaterWork ? previous : 1);
 }

@@ -134,14 +134,14 @@ function formatNewTypeErrors(diagnostics: readonly TypeFault[], failures: readon
     .map(({ line, message }) => `line ${line}: ${message}`);
 }
 
-/** Starts the judges of one answer, which share its time limit. */
+/** Starts the judges of one answer, which share its time limit. A lab's steps give no points, so they use none of it. */
 function judgesOf(
   parts: CheckParts,
   { root, checks }: AnswerToCheck,
   judgement: Task["judgement"],
   limits: JudgeLimits,
 ): StartJudge {
-  const endMs = realMs() + limits.timeMsMax;
+  let endMs = realMs() + limits.timeMsMax;
   return async (further, watch) => {
     const timeMsMax = Math.max(1, Math.ceil(endMs - realMs()));
     const report = await parts.judge(
@@ -150,6 +150,7 @@ function judgesOf(
       root,
       watch,
     );
+    if (further.onlySteps) endMs = realMs() + timeMsMax;
     const left = `the answer ${tookLonger(timeMsMax)}`;
     const whole = `the answer ${tookLonger(limits.timeMsMax)}`;
     return { ...report, unfinished: report.unfinished.map((text) => (text === left ? whole : text)) };

@@ -130,4 +130,6 @@ export interface StepVerdict {
   readonly state: "passed" | "failed" | "not reached";
   /** The seed of the run that fails. */
   readonly seed?: number;
+  /** The index of that run's scenario among the step's. */
+  readonly trial?: number;
 }

@@ -42,7 +42,13 @@ export class Network {
     const defaultOptions: LinkOptions = from === to ? { latencyMs: 0 } : this.defaultOptions;
     const linkOptions = this.optionsByLink[`${from.id}->${to.id}`];
     const faults = this.faults.filter((fault) => fault.from === from.id && fault.to === to.id);
-    const link = new Link(from, to, this.seed, linkOptions ? { ...defaultOptions, ...linkOptions } : defaultOptions, faults);
+    const link = new Link(
+      from,
+      to,
+      this.seed,
+      linkOptions ? { ...defaultOptions, ...linkOptions } : defaultOptions,
+      faults,
+    );
     if (this.latencyFactor !== 1) link.scaleLatency(this.latencyFactor);
     from.links.set(name, link);
     return link;

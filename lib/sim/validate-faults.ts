@@ -151,7 +151,11 @@ const checksByKind: { readonly [Kind in Fault["kind"]]: { readonly [field: strin
 const fieldsByKind = new Map(
   Object.entries(checksByKind).map(([kind, checks]) => [
     kind,
-    Object.entries(checks).map(([field, check]) => ({ name: field.replace("?", ""), isOptional: field.endsWith("?"), check })),
+    Object.entries(checks).map(([field, check]) => ({
+      name: field.replace("?", ""),
+      isOptional: field.endsWith("?"),
+      check,
+    })),
   ]),
 );
 

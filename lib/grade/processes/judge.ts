@@ -114,7 +114,7 @@ function playSteps(
     });
     report({ kind: "steps", verdicts });
   } catch {
-    // The result then has no steps. The judge that gives the verdict reports why the answer does not run.
+    // The result then has no steps. If the answer does not load, the judge that gives the verdict says why.
   }
 }
 

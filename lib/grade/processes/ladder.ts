@@ -66,5 +66,6 @@ function stepToWorkOn(steps: readonly StepResult[], failedStage: number): StepRe
 /** The step that the learner has reached, if it replaces the code of the broken step, whose hints are then out of date. */
 function rewritingStep(steps: readonly StepResult[], broken: StepResult): StepResult | undefined {
   const reached = steps.find(({ state, stage }) => state === "failed" && stage > broken.stage);
-  return reached?.rewrites === broken.number ? reached : undefined;
+  // Its first scenario repeats the broken step's. The others also fail before the learner has begun it.
+  return reached?.rewrites === broken.number && reached.trial === 0 ? reached : undefined;
 }

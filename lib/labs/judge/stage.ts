@@ -184,7 +184,7 @@ export function judgeSteps(plan: StagePlan, createSystem: LabSystems, seedFrom =
     for (const seed of stepSeeds.filter((one) => trials.includes(trialOf(plan, one)!))) {
       const { finding, reachedSituation, trial, run } = playSeed(plan, systems, seed);
       if (finding?.kind === "undecided") continue;
-      if (finding) return { state: "failed", seed };
+      if (finding) return { state: "failed", seed, trial: trials.indexOf(trial) };
       if (reachedSituation) unreached.delete(trial);
       // A script that ends at once has found that the servers cannot get into its situation.
       else if (run.endedAtMs === 0) break;
@@ -203,6 +203,13 @@ function judgeSeed(plan: StagePlan, systems: LabSystems, seed: number, shrink: b
     : { ...passWithRun(judgedRun, replayWithStates(judgedRun)), scores: judgedRun.scores, ...remarksOn(judgedRun) };
 }
 
+/** Whether a stored stall leaves a fault among the servers that must make progress. No system could pass it. */
+function isUnfair({ schedule, stall }: StoredFailure): boolean {
+  const { cut = [], down = [] } = schedule?.calm ?? {};
+  const isConnected = (node: string): boolean => stall?.connected.includes(node) === true;
+  return down.some(isConnected) || cut.some((link) => link.every(isConnected));
+}
+
 /** Replays a failure stored in an earlier verdict. Undefined if it cannot be replayed, or no longer fails. */
 export function replayFailure(
   plan: StagePlan,
@@ -213,7 +220,7 @@ export function replayFailure(
   const trial = trialOf(plan, seed);
   if (trial === undefined) return undefined;
   const setup = { systems: memoiseSystems(createSystem), trial, seed, omitted, seedStep: plan.seeds.step, longFault };
-  if (schedule === undefined) {
+  if (schedule === undefined || isUnfair(storedFailure)) {
     const judgedRun = play(setup);
     return judgedRun.finding && reportFailure(judgedRun, true);
   }

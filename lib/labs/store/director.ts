@@ -89,7 +89,10 @@ export class Director implements LabScript {
     this.step = undefined;
   }
 
-  /** Records a violation and ends the run. */
+  /**
+   * Records a violation and ends the run. The script still runs up to its next wait, but can no longer change links or
+   * servers: a stall is shrunk under the faults with which its run ends.
+   */
   complain(complaint: Complaint): void {
     this.complaint ??= complaint;
     this.isDone = true;
@@ -273,6 +276,7 @@ export class Director implements LabScript {
     to: Nodes,
     createFault: (from: Nodes, to: Nodes, when: { atMs: Millis }) => Fault,
   ): void {
+    if (this.complaint) return;
     for (const sender of from) {
       for (const receiver of to) {
         const link = `${sender}->${receiver}`;
@@ -283,6 +287,7 @@ export class Director implements LabScript {
   }
 
   private endLinkFaults(faults: Map<string, CutFault | HoldFault>, from: Nodes, to: Nodes): void {
+    if (this.complaint) return;
     for (const [link, fault] of faults) {
       if (!from.includes(fault.from[0]!) || !to.includes(fault.to[0]!)) continue;
       this.run.end(fault);
@@ -293,12 +298,14 @@ export class Director implements LabScript {
   // Servers
 
   crash(...servers: Nodes): void {
+    if (this.complaint) return;
     for (const server of servers.filter((node) => this.run.isUp(node))) {
       this.crashes.set(server, this.run.inject(crash(server, { atMs: this.run.soonMs })));
     }
   }
 
   restart(...servers: Nodes): void {
+    if (this.complaint) return;
     for (const server of servers) {
       const fault = this.crashes.get(server);
       if (fault) this.run.end(fault);

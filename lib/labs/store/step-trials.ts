@@ -9,7 +9,7 @@ import { labTrial } from "./trial";
 import type { Trial } from "./trial";
 import { workloads } from "./workloads";
 
-const { none, single, usual, slow } = workloads;
+const { none, single, usual, slow, busy } = workloads;
 
 /** Returns a function that defines a scenario under a stage's conditions. */
 function trialsOfStage(stage: number, defaults: Pick<Trial, "sizes" | "workloads" | "needsLeader">) {
@@ -50,6 +50,7 @@ export const stepTrials = {
   ignoreOldEpochs: [
     laterElection("votes arrive an election too late", lateVotes, 20),
     laterElection("a former leader is on its own", gentle.formerLeaderAlone, 1),
+    laterElection("a former leader returns, and its successor is lost", gentle.staleLeaderReturns, 1),
   ],
   redirect: [replication("clients ask different servers", gentle.answersInOrder, 2, { ignoresFollowers: true })],
   keepLog: [replication("the answers are compared with the log", gentle.loggedAnswers, 1, { ignoresFollowers: true })],
@@ -65,10 +66,17 @@ export const stepTrials = {
       workloads: [slow],
       backlogs: [2],
     }),
+    replication("the leader returns while its successor has nothing new", gentle.leaderReturnsWhileIdle, 2, {
+      backlogs: [2],
+    }),
+    replication("a server is 160 entries behind a new leader", gentle.lateStarter, 1, { workloads: [busy] }),
   ],
   compareLogs: [
     replication("a follower is behind when the leader is lost", gentle.shorterLog, 5, { workloads: [slow] }),
     replication("an old leader has the longest log", gentle.longerLog, 2, { workloads: [slow], backlogs: [4] }),
+    replication("a leader steps down, refuses its vote, and must stand again", gentle.leaderStandsAgain, 1, {
+      workloads: [slow],
+    }),
   ],
   commitOwnEpoch: [
     replication("a leader returns with old entries (figure 8)", withBacklog(figure8, 1), 8, {

@@ -18,7 +18,7 @@ import type { ViolationSubject, Dispute } from "./dispute";
  * failure concerns. `about.connected`, the servers with a healthy network, is set only for a liveness failure.
  */
 export function storeStory(problem: LabProblem, steps: readonly LabStep[], servers: readonly NodeId[]): LabStory {
-  const about = (problem.about ?? {}) as ViolationSubject;
+  const about = subjectOf(problem, steps);
   const dispute = disputeOf(about, steps, servers);
   const { position, commands } = dispute;
   const subjectParts = [
@@ -37,6 +37,7 @@ export function storeStory(problem: LabProblem, steps: readonly LabStep[], serve
   const challenger = asView(lastView).leads === null ? lastSender : lastNode;
   const timeout = isUnsteady && steps.findLast(({ kind, node }) => kind === "timer" && node === challenger);
   const recentEpoch = about.connected || isUnsteady ? (epochs.at(-2) ?? 0) : 0;
+  const reports = about.connected ? [] : reportsBeforeCommit(steps, servers, dispute);
   const positions =
     position === undefined ? [] : position > 1 && servers.length <= 3 ? [position - 1, position] : [position];
   return {
@@ -46,8 +47,11 @@ export function storeStory(problem: LabProblem, steps: readonly LabStep[], serve
       servers.includes(step.node) && step.number > 0
         ? [
             ...leaderNotes(step, recentEpoch),
-            ...(step === timeout ? [{ text: "its last timer before the leader changes" }] : []),
+            ...(step === timeout ? [{ text: "fires no further timer before the leader changes" }] : []),
             ...(isUnsteady ? [] : oldMessageNotes(step, servers)),
+            ...(reports.includes(step)
+              ? [{ text: `learns nothing more from ${step.from} before it commits ${position}` }]
+              : []),
             ...positionNotes(step, dispute),
             ...commandNotes(step, dispute),
             ...doubleWriteNotes(step, dispute),
@@ -63,6 +67,36 @@ export function storeStory(problem: LabProblem, steps: readonly LabStep[], serve
       cell: (step) => cellOf(step.viewOf(node), positions),
     })),
   };
+}
+
+/** A command that waits because the servers have lost their leader is explained by their elections. */
+function subjectOf(problem: LabProblem, steps: readonly LabStep[]): ViolationSubject {
+  const about = (problem.about ?? {}) as ViolationSubject;
+  const { connected = [] } = about;
+  const isLed = (step: LabStep): boolean => connected.some((server) => asView(step.viewOf(server)).leads !== null);
+  const isLeaderless = connected.length > 1 && !steps.slice(steps.length >> 1).some(isLed);
+  return isLeaderless ? { isElection: true, servers: connected, connected } : about;
+}
+
+/** If a leader commits the position while only a minority has the entry: each other server's last effect on its state. */
+function reportsBeforeCommit(
+  steps: readonly LabStep[],
+  servers: readonly NodeId[],
+  { position }: Dispute,
+): readonly LabStep[] {
+  if (position === undefined) return [];
+  const commit = steps.find(({ view }) => commitIndexOf(asView(view)) >= position);
+  if (commit === undefined) return [];
+  const nameAt = (server: NodeId): string | undefined => entryAt(asView(commit.viewOf(server)), position)?.name;
+  const lacking = servers.filter((server) => nameAt(server) !== nameAt(commit.node));
+  if (2 * lacking.length < servers.length) return [];
+  const changes = steps.filter(
+    ({ node, number, before, after, viewBefore }) =>
+      node === commit.node && number < commit.number && before !== after && asView(viewBefore).leads !== null,
+  );
+  return lacking.flatMap((server) =>
+    commit.from === server ? [] : (changes.findLast(({ from }) => from === server) ?? []),
+  );
 }
 
 /** For example `ann 2: append x a2;`. */
@@ -180,12 +214,17 @@ function commandNotes(step: LabStep, { commands, position = 0 }: Dispute): reado
         field: `state.${field}${gain > 0 ? "+" : ""}`,
       });
     }
+    // `positionNotes` reports that commit.
+    const commitsAtPosition =
+      commitIndexOf(oldView) < position &&
+      position <= commitIndexOf(newView) &&
+      entryAt(newView, position)?.name === name;
     for (
       let index = Math.max(commitIndexOf(oldView), newView.compacted) + 1;
       index <= commitIndexOf(newView);
       index++
     ) {
-      if (index !== position && entryAt(newView, index)?.name === name)
+      if (!commitsAtPosition && entryAt(newView, index)?.name === name)
         notes.push({ text: `commits ${name}`, field: "view.committed+" });
     }
     for (const sent of step.sent) {

@@ -9,6 +9,7 @@ import type { StoryEnding } from "../evidence";
 import type { Frames } from "./frames";
 import type { RunStep } from "./steps";
 import { fieldsOf } from "./story";
+import type { LabNote } from "./story";
 
 /** Steps that no server's message causes are timers and polling, which explain less. */
 const maxRepeats = { all: 5, polling: 3 };
@@ -38,6 +39,9 @@ export function repeatsOf(
   const keyOf = (step: RunStep): string => `${step.node} ${isFromServer(step) ? step.from : ""} ${signatureOf(step)}`;
   const relevanceOf = ({ node, from = "" }: RunStep): number =>
     Number(nodes.includes(node)) + Number(nodes.includes(from));
+  // Like steps are shown once, unless two nodes do the same to each other.
+  const topicOf = (step: RunStep): string =>
+    nodes.length === 2 && relevanceOf(step) === 2 ? keyOf(step) : signatureOf(step);
   const repeats = groupSteps(steps.filter(isServerStep), keyOf, [lastProgress ?? 0, steps.at(-1)?.number ?? 0])
     .filter((group) => group.repeats)
     .map((group) => ({
@@ -51,7 +55,7 @@ export function repeatsOf(
     )
     .filter(
       ({ lastOccurrence }, index, all) =>
-        all.findIndex((other) => signatureOf(other.lastOccurrence) === signatureOf(lastOccurrence)) === index,
+        all.findIndex((other) => topicOf(other.lastOccurrence) === topicOf(lastOccurrence)) === index,
     );
   return repeats.slice(
     0,
@@ -87,8 +91,12 @@ export function endingOf(
 ): StoryEnding {
   const serverSteps = steps.filter(isServerStep);
   const repeats = repeatedSteps
-    .toSorted((repeat, other) => repeat.lastOccurrence.number - other.lastOccurrence.number)
-    .map(({ lastOccurrence, times }) => ({ ...frames.of(lastOccurrence, [], "repeating"), times }));
+    .map(({ lastOccurrence, times }, rank) => ({
+      ...frames.of(lastOccurrence, silenceNotes(lastOccurrence), "repeating"),
+      times,
+      rank,
+    }))
+    .toSorted((frame, other) => frame.step - other.step);
   const states = [
     ...new Set([
       ...nodes,
@@ -100,6 +108,17 @@ export function endingOf(
     return nodeSteps.length === 0 ? [] : { node, text: describeFinalState(nodeSteps) };
   });
   return { repeats, states: states.slice(0, maxStates) };
+}
+
+/** A frame lists what a step does, so a message that gets no answer would go unnoticed. */
+const silenceNotes = ({ sentIn, sent }: RunStep): readonly LabNote[] =>
+  sentIn?.isAtServer === true && sentIn.kind === "timer" && sent.length === 0 ? [{ text: "sends nothing" }] : [];
+
+/** A long state is cut off at its end, so its short fields go first. */
+function withShortFieldsFirst(state: Data): Data {
+  if (typeof state !== "object" || state === null || Array.isArray(state)) return state;
+  const isLong = ([, value]: readonly [string, Data]): number => Number(JSON.stringify(value).length > 40);
+  return Object.fromEntries(Object.entries(state).toSorted((field, other) => isLong(field) - isLong(other)));
 }
 
 /** The shape of a step. Its `first` is the trace event that begins it. */
@@ -122,5 +141,5 @@ function describeFinalState(steps: readonly RunStep[]): string {
     }
   }
   const timersText = timers.size === 0 ? "no timer" : `the timers ${briefData([...timers], 80)}`;
-  return `has ${timersText} and the state ${briefData(last.after, 300)}`;
+  return `has ${timersText} and the state ${briefData(withShortFieldsFirst(last.after), 300)}`;
 }

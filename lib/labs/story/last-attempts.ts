@@ -115,6 +115,9 @@ export function abandonedMessages(
     const attempt = loss.sentIn === lastSend ? loss : loss.sentIn;
     const end = lastSend && attempt?.sentIn === lastSend ? endOfWait(steps, lastSend) : undefined;
     if (end === undefined) return [];
+    // In a stall among several servers, it explains nothing that they have lost touch with the others.
+    const isAmongNodes = nodes.includes(attempt!.node) && nodes.includes(end.node);
+    if (!hasSubject && attempt!.isAtServer && nodes.length > 1 && !isAmongNodes) return [];
     const request = `this ${kindOf(attempt!.message)} to ${attempt!.node}`;
     const leftMs = steps.at(-1)!.first.at - end.first.at;
     const isWaiting = end.effects.some((effect) => effect.kind === "setTimer" && effect.minMs > Math.max(1000, leftMs));

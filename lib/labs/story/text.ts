@@ -65,8 +65,10 @@ export function shortenFrame({ message: _message, actions, ...frame }: StoryFram
 /** The storyboard without its least important detail. Undefined if nothing can be spared. */
 function abridged(storyboard: Storyboard): Storyboard | undefined {
   const { frames, ending } = storyboard;
-  if (ending && (ending.repeats.length > 3 || ending.repeats.some(({ isShort }) => !isShort)))
-    return { ...storyboard, ending: { ...ending, repeats: ending.repeats.slice(0, 3).map(shortenFrame) } };
+  if (ending && ending.repeats.length > 3) {
+    const repeats = ending.repeats.filter((frame, index) => (frame.rank ?? index) < 3);
+    return { ...storyboard, ending: { ...ending, repeats } };
+  }
   if (ending?.states.some(({ text }) => text.length > maxStateLength)) {
     const states = ending.states.map(({ node, text }) => ({ node, text: truncate(text, maxStateLength - 1) }));
     return { ...storyboard, ending: { ...ending, states } };
@@ -74,6 +76,11 @@ function abridged(storyboard: Storyboard): Storyboard | undefined {
   const leastFirst = frames.toSorted((one, other) => (other.rank ?? 0) - (one.rank ?? 0));
   const long = leastFirst.slice(0, -fullFrames).find(({ isShort }) => !isShort);
   if (long) return { ...storyboard, frames: frames.map((frame) => (frame === long ? shortenFrame(frame) : frame)) };
+  if (frames.length <= fullFrames && ending?.repeats.some(({ isShort }) => !isShort))
+    return {
+      ...storyboard,
+      ending: { ...ending, repeats: ending.repeats.map((frame) => ({ ...frame, ...shortenFrame(frame) })) },
+    };
   if (frames.length <= 2) return undefined;
   // The next frame takes over what this one says about waits and links.
   const index = frames.indexOf(leastFirst[0]!);

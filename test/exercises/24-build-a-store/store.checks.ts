@@ -73,7 +73,7 @@ const hintsByRule: Hints = {
   "a leader stays while there is no fault":
     "Find the timer that began the new election. Which message should have set it again in time?",
   "one command per position":
-    "Find the step in which the position was first committed. Which servers had the entry then, and did they keep it?",
+    "Find the step in which the position was first committed. Which servers had that entry then, and did they keep it? Where does the other entry come from?",
   "what is committed stays committed":
     "Look at the server's last step. Which line shortens its log, or lowers its commit index?",
   "what is saved fits on the disk":
@@ -124,9 +124,9 @@ const electionSteps: Steps = [
     ],
   },
   {
-    goal: "A candidate leads once more than half of the servers have voted for it in one election.",
+    goal: "A candidate asks for votes anew in each term, and leads once more than half of the servers have given theirs.",
     trials: stepTrials.collectVotes,
-    rule: { chapter: "14-raft-election", section: "How many servers?" },
+    rule: { chapter: "14-raft-election", section: "The leader crashes" },
     hints: [
       "Add two messages, a request for a vote and its answer, each with its sender's term. A server that sees a higher term takes it, becomes a follower, and needs a running election timer.",
       "A candidate asks all other servers, and sets its timer again in case it loses. Begin each election with a new list of voters. Count different voters, because a vote can arrive twice.",
@@ -183,7 +183,7 @@ const replicationSteps: Steps = [
   {
     goal: "Followers copy the leader's log and commit index, and a late message takes nothing back.",
     trials: stepTrials.copyLog,
-    rule: { chapter: "15-raft-log", section: "One write" },
+    rule: { chapter: "15-raft-log", section: "How logs are repaired" },
     hints: [
       "Let each heartbeat carry entries and the commit index, and send one for each new command. For now, it may carry the whole log. Followers apply committed entries too.",
       "A follower appends only the entries that it lacks. A message can be older than the one before it, so it must neither remove entries that match nor lower the commit index.",
@@ -200,12 +200,13 @@ const replicationSteps: Steps = [
     ],
   },
   {
-    goal: "An old leader that returns replaces its conflicting entries with the new leader's.",
+    goal: "A server that returns catches up quickly, replaces conflicting entries, and confirms only those that match the leader's.",
     trials: stepTrials.repairConflicts,
     rule: { chapter: "15-raft-log", section: "How logs are repaired" },
     hints: [
       "Two entries at the same position conflict if their terms differ. A follower cuts its log at the first conflict, and only there. `appendEntries` from chapter 15 does this.",
-      "If you send only a part of the log, add the position and term of the entry before it. A follower that lacks this entry refuses, and the leader tries again further back. A follower commits no further than the message's last entry.",
+      "If you send only a part of the log, add the position and term of the entry before it. A follower that lacks this entry refuses, and the leader tries again further back. A follower confirms and commits no further than the message's last entry.",
+      "Going back one entry per heartbeat is too slow for a follower that is far behind. Let a refusal carry the length of the follower's log, and go back at least that far.",
     ],
   },
   {
@@ -214,7 +215,7 @@ const replicationSteps: Steps = [
     rule: { chapter: "15-raft-log", section: "Who may become leader?" },
     hints: [
       "Find the last election. Did the winner have every committed entry, and did its voter?",
-      "Put the position and term of the candidate's last entry into its request. The log with the higher last term is more up to date. The length counts only if the terms are equal.",
+      "Put the position and term of the candidate's last entry into its request. The log with the higher last term is more up to date. The length counts only if the terms are equal. A leader that steps down needs its election timer even if it refuses the vote.",
     ],
   },
   {
@@ -242,7 +243,7 @@ const restartSteps: Steps = [
   {
     goal: "A server that restarts right after voting still has its vote and its log.",
     trials: stepTrials.saveVote,
-    rule: { chapter: "14-raft-election", section: "The rest of the voting rule" },
+    rule: { chapter: "14-raft-election", section: "One vote per term" },
     hints: [
       "Look at the voter's last save before its crash. Each `out.save` replaces the whole disk.",
       "Save the term, the vote and the log together, before you send a vote or ask for one. Restore all three in `start`.",
@@ -278,7 +279,10 @@ export default grading.lab({
         "When its timer of 150 to 300 ms fires, a server increases its term, votes for itself and asks the others. It grants one vote per term. With a majority it leads, and sends a heartbeat every 50 ms. Reset the timer only for a heartbeat or a granted vote, and set it again when a leader steps down.",
       ],
       steps: electionSteps,
-      ...judged(2, 15, "each epoch has one leader at most, and a majority always gets one"),
+      ...judged(2, 15, "each epoch has one leader at most, and a majority always gets one", {
+        [progress]:
+          "Does every server that does not lead have an election timer, and does `view` show a leader? If elections repeat, find a request that gets no vote: what in the voter's state prevents it?",
+      }),
     },
     {
       hints: [
@@ -287,7 +291,10 @@ export default grading.lab({
         "Vote only for a candidate whose log is at least as up to date as yours. Commit a position only if a majority has it and its entry is from the current term. A follower commits no further than the last entry of the message that it has just accepted. Put reads into the log too.",
       ],
       steps: replicationSteps,
-      ...judged(3, 25, "the cluster answers like one server, and all logs agree"),
+      ...judged(3, 25, "the cluster answers like one server, and all logs agree", {
+        [progress]:
+          "Look at what repeats. If it is elections, who could win, and what stops it? If a follower is behind, how much closer does each round bring it? If the leader has the command, when does it count the copies?",
+      }),
     },
     {
       hints: [

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { grading, judgeStore, storeLab } from "distlab";
 import { openLearnersWork } from "../../../app/work/disk/grader";
-import { judgeStage, judgeSteps } from "../../../lib/labs/judge/stage";
+import { judgeStage, judgeSteps, replayFailure } from "../../../lib/labs/judge/stage";
 import { systemOf } from "../../../lib/labs/store/system";
 import { schemaFaults } from "../class/formats/schemas";
 import { id, programOf, root, solutionText, storeFrom } from "./stores";
@@ -62,6 +62,12 @@ test.each([
   { mistake: "a candidate never tries again", step: 4, from: "[];\n  resetElectionTimer(out);", to: "[];" },
   { mistake: "a candidate keeps its old votes", step: 4, from: "state.votes = [];", to: "" },
   {
+    mistake: "an old heartbeat is obeyed",
+    step: 7,
+    from: "if (message.term < state.term)",
+    to: 'if (message.kind === "Vote" && message.term < state.term)',
+  },
+  {
     mistake: "a late message shortens the log",
     step: 10,
     from: "state.log.push(...append.entries.slice(lastIndex(state)))",
@@ -72,6 +78,18 @@ test.each([
     step: 12,
     from: "termAt(state, prevIndex) !== prevTerm",
     to: "false",
+  },
+  {
+    mistake: "a follower confirms its whole log",
+    step: 12,
+    from: "answer(true, matched)",
+    to: "answer(true, lastIndex(state))",
+  },
+  {
+    mistake: "a leader steps down without a timer",
+    step: 13,
+    from: 'out.cancelTimer("heartbeat");\n    resetElectionTimer(out);',
+    to: 'out.cancelTimer("heartbeat");',
   },
   { mistake: "the longer log wins an election", step: 13, from: "&& isUpToDate", to: "&& request.lastIndex >= last" },
   {
@@ -112,6 +130,38 @@ test("the storyboard of a double append shows that append, whatever else changes
   expect(String(judgeStore(store, { stage: 1 }))).toContain('machine.data.x now has "a1;" twice');
 });
 
+describe("a leader that goes back one entry per heartbeat", () => {
+  const source = programOf(14)
+    .replace("Math.min(answer.index, before - 1)", "before - 2")
+    .replace("(!answer.ok || isFarBehind)", "answer.ok && isFarBehind")
+    .replace("command });\n  sendHeartbeats", "command });\n  if (command === null) sendHeartbeats");
+
+  test("fails step 12", () => {
+    expect(numbersOf("failed", verdictsOf(source))[0]).toBe(12);
+  });
+
+  test("is shown a run in which no link stays cut", { tags: "long" }, () => {
+    const { sentence, kept } = judgeStage(plans[2]!, serversOf(source), { seed: 1308 });
+    expect(sentence).toContain("has committed only");
+    expect(kept!.schedule!.calm!.cut).toEqual([]);
+  });
+});
+
+test("a stored run that requires progress of servers that it keeps apart does not fail a right store", () => {
+  const cut = [
+    ["A", "B"],
+    ["B", "A"],
+    ["B", "C"],
+    ["C", "B"],
+    ["A", "C"],
+    ["C", "A"],
+  ] as const;
+  const calm = { fromMs: 0, overdueMs: 250, seed: 1, down: [], cut, idle: [] };
+  const stall = { goal: "leader", sinceMs: 0, connected: ["A", "B", "C"] };
+  const kept = { seed: 1308, stall, schedule: { moves: [], calm } };
+  expect(replayFailure(plans[2]!, serversOf(programOf(14)), kept)).toBeUndefined();
+});
+
 const withoutOwnVote = (step: number): string => programOf(step).replace("});\n  leadIfElected(state, out);", "});");
 
 describe("a check", { tags: "long" }, () => {
@@ -141,6 +191,11 @@ describe("a check", { tags: "long" }, () => {
   ])("shows step $step if its new code breaks step $broken", async ({ step, broken, from, to }) => {
     const report = grading.explainResult(await check(programOf(step).replace(from, to), 4));
     expect(report).toContain(`of step ${broken}, which now fails too.\n✗ Step ${step}:`);
+  });
+
+  test("shows step 1 if it breaks before step 11 is begun", async () => {
+    const result = await check(programOf(10).replace("seq <= (", "seq < ("), 3);
+    expect(result.ladder!.current).toBe(1);
   });
 
   test("of the first stage alone does not end with the lab's closing remark", async () => {
@@ -193,6 +248,16 @@ describe("a lab that was half finished in release 0.6.0", () => {
       expect((await attempts.state(id)).stage!.number, "after starting again").toBe(1);
     },
   );
+
+  test("goes back to stage 1's hints if that breaks before stage 2 has a tick", { tags: "long" }, async () => {
+    const { attempts, answerPath } = openSample();
+    writeFileSync(answerPath, programOf(2));
+    await attempts.check(id, quick);
+    expect((await attempts.state(id)).stage!.number).toBe(2);
+    writeFileSync(answerPath, programOf(1));
+    await attempts.check(id, quick);
+    expect((await attempts.state(id)).stage!.number).toBe(1);
+  });
 
   test("gives a step's code only on request, and records that as a look at the solution", async () => {
     const { attempts } = openSample();

@@ -68,6 +68,17 @@ export function* formerLeaderAlone(director: Director): Steps {
   yield* expectNoElection(director, [leader]);
 }
 
+/** A leader is replaced without hearing of it, and returns just as its successor is lost. */
+export function* staleLeaderReturns(director: Director): Steps {
+  const leader = yield* director.establishedLeader();
+  if (leader === undefined) return yield* healAndCheckLiveness(director);
+  yield* healAndCheckLiveness(director, [leader]);
+  const successor = yield* director.establishedLeader();
+  if (successor === undefined) return yield* healAndCheckLiveness(director);
+  director.hasReached = true;
+  yield* healAndCheckLiveness(director, [successor]);
+}
+
 /** From the start, only a minority of the servers reach each other. */
 export function* noMajority(director: Director): Steps {
   const minority = director.servers.slice(0, director.servers.length >> 1);
@@ -168,6 +179,50 @@ export function* leaderReturnsLate(director: Director): Steps {
   yield* director.newLeader(followers);
   director.hasReached = true;
   yield* healAndCheckLiveness(director);
+}
+
+/** An old leader returns with entries of its own, while its successor has nothing new. Then the successor is cut off. */
+export function* leaderReturnsWhileIdle(director: Director): Steps {
+  director.holdBacklog(1);
+  const oldLeader = yield* idleLeader(director);
+  if (oldLeader === undefined) return yield* healAndCheckLiveness(director);
+  const followers = director.others(oldLeader);
+  director.connect(followers);
+  yield* director.letThrough(oldLeader);
+  const successor = yield* director.newLeader(followers);
+  if (successor === undefined) return yield* healAndCheckLiveness(director);
+  director.connect(director.servers);
+  yield* director.linger(200);
+  director.hasReached = true;
+  yield* healAndCheckLiveness(director, [successor]);
+}
+
+/** A server starts when the others have a long log and a new leader, which must find out how much it lacks. */
+export function* lateStarter(director: Director): Steps {
+  const absent = director.random.pick(director.servers);
+  const others = director.others(absent);
+  yield* director.wait(1);
+  director.crash(absent);
+  yield* expectRepliesUntil(director, others, director.nowMs, () => director.history.length >= 160);
+  yield* idleLeader(director);
+  director.connect();
+  yield* director.linger(350);
+  director.connect(others);
+  yield* director.newLeader(others);
+  director.restart(absent);
+  director.hasReached = true;
+  yield* healAndCheckLiveness(director);
+}
+
+/** A follower returns with a short log and a high epoch, just as the other one is lost. Only the old leader can win. */
+export function* leaderStandsAgain(director: Director): Steps {
+  const leader = yield* director.establishedLeader();
+  if (leader === undefined) return yield* healAndCheckLiveness(director);
+  const [behind, other] = director.others(leader) as [NodeId, NodeId];
+  yield* healAndCheckLiveness(director, [behind]);
+  yield* director.linger(350);
+  director.hasReached = true;
+  yield* healAndCheckLiveness(director, [other]);
 }
 
 /** A follower misses commands, and is needed for a majority when the leader is lost. */

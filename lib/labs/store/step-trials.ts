@@ -46,19 +46,27 @@ export const stepTrials = {
   heartbeats: [
     laterElection("a leader is elected, and nothing fails", steadyLeader, 1),
     laterElection("the leader is replaced, and returns", gentle.replacedLeader, 2),
+    laterElection("a leader is asked for its vote in a higher epoch", gentle.leaderHearsCandidate, 1, { sizes: [5] }),
   ],
   ignoreOldEpochs: [
     laterElection("votes arrive an election too late", lateVotes, 20),
     laterElection("a former leader is on its own", gentle.formerLeaderAlone, 1),
     laterElection("a former leader returns, and its successor is lost", gentle.staleLeaderReturns, 1),
   ],
-  redirect: [replication("clients ask different servers", gentle.answersInOrder, 2, { ignoresFollowers: true })],
+  redirect: [
+    replication("clients ask different servers", gentle.answersInOrder, 1, { ignoresFollowers: true }),
+    replication("clients also ask a candidate", gentle.loneCandidate, 1, { ignoresFollowers: true }),
+  ],
   keepLog: [replication("the answers are compared with the log", gentle.loggedAnswers, 1, { ignoresFollowers: true })],
-  copyLog: [replication("one leader, and messages that may overtake each other", gentle.copiedLog, 2)],
+  copyLog: [
+    replication("one leader, and messages that may overtake each other", gentle.copiedLog, 2),
+    replication("a follower takes over, and answers from its own data", gentle.idleLeaderLost, 1),
+  ],
   awaitMajority: [
     oneServer("a leader is alone, and is its own majority", noFaults, 1, { workloads: [single] }),
     replication("the leader is cut off from its followers", gentle.leaderCutOff, 2),
     replication("the leader is cut off before the first command", gentle.firstCommandCutOff, 1, { backlogs: [1] }),
+    replication("of five servers, the leader reaches only one", gentle.leaderCutOff, 1, { sizes: [5] }),
   ],
   repairConflicts: [
     replication("the leader is cut off, and returns", gentle.leaderReturns, 2),

@@ -142,7 +142,7 @@ const electionSteps: Steps = [
     ],
   },
   {
-    goal: "Heartbeats keep one leader in place, and a lost leader is replaced.",
+    goal: "Heartbeats keep one leader in place, until it is lost or hears of a higher term.",
     trials: stepTrials.heartbeats,
     rule: { chapter: "14-raft-election", section: "The leader crashes" },
     hints: [
@@ -181,7 +181,7 @@ const replicationSteps: Steps = [
     ],
   },
   {
-    goal: "Followers copy the leader's log and commit index, and a late message takes nothing back.",
+    goal: "Followers copy the leader's log and apply what it has committed, and a late message takes nothing back.",
     trials: stepTrials.copyLog,
     rule: { chapter: "15-raft-log", section: "How logs are repaired" },
     hints: [

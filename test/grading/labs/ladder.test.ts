@@ -91,6 +91,30 @@ test.each([
     from: 'out.cancelTimer("heartbeat");\n    resetElectionTimer(out);',
     to: 'out.cancelTimer("heartbeat");',
   },
+  {
+    mistake: "a leader takes a higher term and goes on leading",
+    step: 6,
+    from: 'null;\n  state.role = "follower";',
+    to: "null;",
+  },
+  {
+    mistake: "a candidate answers commands",
+    step: 8,
+    from: 'state.role !== "leader"',
+    to: 'state.role === "follower"',
+  },
+  {
+    mistake: "only the leader applies entries",
+    step: 10,
+    from: "  execute(",
+    to: 'if (state.role === "leader") execute(',
+  },
+  {
+    mistake: "one copy makes a majority",
+    step: 11,
+    from: "hasMajority(state, (peer) => state.progress",
+    to: "state.peers.length === 0 || state.peers.some((peer) => state.progress",
+  },
   { mistake: "the longer log wins an election", step: 13, from: "&& isUpToDate", to: "&& request.lastIndex >= last" },
   {
     mistake: "a follower appends entries that it has",

@@ -57,6 +57,15 @@ export function* replacedLeader(director: Director): Steps {
   yield* healAndCheckLiveness(director);
 }
 
+/** A leader reaches nobody, and hears only a follower's requests for votes. It must not lead the epochs in them. */
+export function* leaderHearsCandidate(director: Director): Steps {
+  const leader = yield* director.establishedLeader();
+  if (leader === undefined) return yield* healAndCheckLiveness(director);
+  director.connect();
+  director.heal([director.random.pick(director.others(leader))], [leader]);
+  yield* expectNoElection(director, [leader]);
+}
+
 /** A leader is replaced, follows its successor, and is then cut off. The votes that it once had must not count again. */
 export function* formerLeaderAlone(director: Director): Steps {
   const leader = yield* director.establishedLeader();
@@ -113,6 +122,12 @@ export function* answersInOrder(director: Director): Steps {
   yield* answers(director);
 }
 
+/** One server never reaches the others, so it keeps standing for election while clients ask it. */
+export function* loneCandidate(director: Director): Steps {
+  director.connect(director.servers.slice(1));
+  yield* answersInOrder(director);
+}
+
 export function* loggedAnswers(director: Director): Steps {
   yield* answersInOrder(director);
   const history = director.history.map((operation) => ({ ...operation }));
@@ -137,12 +152,24 @@ function* idleLeader(director: Director): Steps<NodeId | undefined> {
   return director.leader();
 }
 
-/** The clients still reach a leader that is cut off from its followers. */
+/** The leader crashes when all logs are equal, and its successor answers from what it has applied. */
+export function* idleLeaderLost(director: Director): Steps {
+  yield* answersInOrder(director);
+  const leader = yield* idleLeader(director);
+  if (leader === undefined) return yield* healAndCheckLiveness(director);
+  director.crash(leader);
+  yield* director.newLeader();
+  yield* director.linger(100);
+  yield* healAndCheckLiveness(director, [leader]);
+}
+
+/** The clients still reach a leader that is cut off, with as many followers as stay a minority. */
 export function* leaderCutOff(director: Director): Steps {
   const leader = yield* idleLeader(director);
   if (leader === undefined) return yield* healAndCheckLiveness(director);
   director.hasReached = true;
-  yield* healAndCheckLiveness(director, [leader]);
+  const minority = [leader, ...director.others(leader)].slice(0, director.servers.length >> 1);
+  yield* healAndCheckLiveness(director, minority);
 }
 
 /** The leader is already cut off when the very first command arrives. */

@@ -57,7 +57,9 @@ export function highlightedStepOf(
   const effectLines = step ? keyLinesOf(files, step).filter(({ isEffect }) => isEffect) : [];
   const actionMarks = frame ? marksOf(frame) : [];
   return {
-    title: frame ? `Step ${frame.step}: ${frame.title}` : (step?.title ?? "The lines of this step were not recorded."),
+    title: frame
+      ? `Step ${frame.step} of the run: ${frame.title}`
+      : (step?.title ?? "The lines of this step were not recorded."),
     details: [
       frame?.message ? `message: ${frame.message}` : [],
       step?.printed?.map((line) => `printed ${line}`) ?? [],

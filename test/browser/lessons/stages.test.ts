@@ -188,7 +188,8 @@ test(
       .evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).length);
     expect(cutOff).toBe(0);
     await page.evaluate(readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8"));
-    const violations = "axe.run('.workbench').then((all) => all.violations.map((one) => [one.id, one.nodes[0].html]))";
+    const violations =
+      "axe.run('.workbench').then((all) => all.violations.map((one) => [one.id, one.nodes[0].html, one.nodes[0].failureSummary]))";
     expectOnce(await page.evaluate(violations)).toEqual([]);
 
     // At 400% zoom the editor still has room for several lines.
@@ -265,7 +266,11 @@ test(
     await says(page, "the check was stopped before its end");
 
     await page.goto(files.address);
-    await page.locator(".map-row").getByText("30 min + several evenings").waitFor();
+    await page
+      .locator(".map-row")
+      .getByText(/\d+ min \+ several evenings/)
+      .first()
+      .waitFor();
     if (pictures !== undefined) await page.screenshot({ path: `${pictures}/stages-home.png` });
     expect(faults).toEqual([]);
     await context.close();

@@ -233,7 +233,7 @@ describe("a failure", () => {
     const key = (name: string) => fire(all(".storyboard")[0], "keydown", { key: name });
     expect(marks()).toEqual(["39 step-ran", "40 step-line is-bad replies · fails", "42 step-line is-bad crashes"]);
     await key("ArrowDown");
-    expect(read(".workbench-status")).toBe("Step 14: A's timer fires");
+    expect(read(".workbench-status")).toBe("Step 14 of the run: A's timer fires");
     await key("ArrowUp");
     expect(marks()).toEqual([
       "11 step-ran",
@@ -242,7 +242,7 @@ describe("a failure", () => {
       "23 step-line n 0 → 1",
     ]);
     expect(read(".workbench-status")).toBe(
-      "Step 3: A gets Add from db-1 · Point at a variable for its value.\nmessage: n=1\nprinted hello",
+      "Step 3 of the run: A gets Add from db-1 · Point at a variable for its value.\nmessage: n=1\nprinted hello",
     );
     await fire(all(".story-frame")[0], "click");
     expect(marks()).toEqual(["1 step-ran", "2 step-line"]);
@@ -259,7 +259,7 @@ describe("a failure", () => {
     await openFailure();
     editor.dispatch({ changes: { from: 0, insert: "// new\n" } });
     await press(label);
-    expect([caretLine(), read(".workbench-status b").split(":")[0]]).toEqual([line + 1, `Step ${step}`]);
+    expect([caretLine(), read(".workbench-status b").split(":")[0]]).toEqual([line + 1, `Step ${step} of the run`]);
   });
 
   test("opens the whole run at the chosen step, and follows its player", async () => {
@@ -288,7 +288,7 @@ describe("a failure", () => {
     };
     await openFailure(stall({ frames: [frameOf(3, "A adds")], ending }));
     expect(read(".workbench-status b, .storyboard, .story-foot")).toMatchInlineSnapshot(`
-      "Step 3: A adds
+      "Step 3 of the run: A adds
       step | what happened |
       3 | [A adds] |
       The last progress was in step 13. These steps repeat until the end: |

@@ -37,6 +37,10 @@ export function storeStory(problem: LabProblem, steps: readonly LabStep[], serve
   const challenger = asView(lastView).leads === null ? lastSender : lastNode;
   const timeout = isUnsteady && steps.findLast(({ kind, node }) => kind === "timer" && node === challenger);
   const recentEpoch = about.connected || isUnsteady ? (epochs.at(-2) ?? 0) : 0;
+  const lastResignation =
+    about.isElection === true &&
+    about.connected &&
+    steps.findLast(({ view, viewBefore }) => asView(viewBefore).leads !== null && asView(view).leads === null);
   const reports = about.connected ? [] : reportsBeforeCommit(steps, servers, dispute);
   const positions =
     position === undefined ? [] : position > 1 && servers.length <= 3 ? [position - 1, position] : [position];
@@ -46,8 +50,10 @@ export function storeStory(problem: LabProblem, steps: readonly LabStep[], serve
     notes: (step) =>
       servers.includes(step.node) && step.number > 0
         ? [
-            ...leaderNotes(step, recentEpoch),
-            ...(step === timeout ? [{ text: "fires no further timer before the leader changes" }] : []),
+            ...leaderNotes(step, recentEpoch).map((note) =>
+              step === lastResignation ? { ...note, isMinor: false } : note,
+            ),
+            ...(step === timeout ? [{ text: "the change of leader follows this timer" }] : []),
             ...(isUnsteady ? [] : oldMessageNotes(step, servers)),
             ...(reports.includes(step)
               ? [{ text: `learns nothing more from ${step.from} before it commits ${position}` }]

@@ -110,9 +110,12 @@ export function endingOf(
   return { repeats, states: states.slice(0, maxStates) };
 }
 
-/** A frame lists what a step does, so a message that gets no answer would go unnoticed. */
-const silenceNotes = ({ sentIn, sent }: RunStep): readonly LabNote[] =>
-  sentIn?.isAtServer === true && sentIn.kind === "timer" && sent.length === 0 ? [{ text: "sends nothing" }] : [];
+/** A frame lists what a step does, so a server's message that has no effect, or gets no answer, would go unnoticed. */
+function silenceNotes({ sentIn, sent, before, after, effects }: RunStep): readonly LabNote[] {
+  if (sentIn?.isAtServer !== true || sent.length > 0) return [];
+  if (before === after && effects.length === 0) return [{ text: "changes nothing" }];
+  return sentIn.kind === "timer" ? [{ text: "sends nothing" }] : [];
+}
 
 /** A long state is cut off at its end, so its short fields go first. */
 function withShortFieldsFirst(state: Data): Data {

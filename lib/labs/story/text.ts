@@ -50,10 +50,12 @@ export function evidenceLines(
   return shorter ? evidenceLines({ ...evidence, storyboard: shorter }, sentence, seed, maxLines) : lines;
 }
 
-/** A frame without the message's fields, and with only the first two actions, the notes and what is lost. */
+/** A frame without the message's fields. It keeps two actions, the notes, what is lost, and the sends before a crash. */
 export function shortenFrame({ message: _message, actions, ...frame }: StoryFrame): StoryFrame {
+  const crashes = actions.some(({ kind }) => kind === "crash");
   const mainActions = actions.filter(
-    ({ kind, erases }) => erases || kind === "note" || kind === "crash" || kind === "error",
+    ({ kind, erases }) =>
+      erases || (crashes && kind === "send") || kind === "note" || kind === "crash" || kind === "error",
   );
   return {
     ...frame,

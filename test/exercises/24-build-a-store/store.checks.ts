@@ -75,7 +75,7 @@ const hintsByRule: Hints = {
   "one command per position":
     "Find the step in which the position was first committed. Which servers had that entry then, and did they keep it? Where does the other entry come from?",
   "what is committed stays committed":
-    "Look at the server's last step. Which line shortens its log, or lowers its commit index?",
+    "Look at the server's last step. Which line shortens its log, or lowers its commit index? If it obeys a leader that lacks the entry, who voted for that leader?",
   "what is saved fits on the disk":
     "Look at the value that is saved. Which part of it keeps growing, and when does a snapshot replace that part?",
   "reads write nothing": "Follow one `get` through your handlers. Where does it reach `out.save` or the log?",
@@ -172,7 +172,7 @@ const replicationSteps: Steps = [
     ],
   },
   {
-    goal: "The leader puts each command into a log, and its view shows what is committed.",
+    goal: "The leader puts each command into a log, commits it at once for now, and shows committed and uncommitted entries in its view.",
     trials: stepTrials.keepLog,
     rule: { chapter: "15-raft-log", section: "One write" },
     hints: [
@@ -210,7 +210,7 @@ const replicationSteps: Steps = [
     ],
   },
   {
-    goal: "A server votes only for a candidate whose log is at least as up to date as its own.",
+    goal: "A server votes only for a candidate whose log is at least as up to date as its own, and otherwise stands for election when its timer fires.",
     trials: stepTrials.compareLogs,
     rule: { chapter: "15-raft-log", section: "Who may become leader?" },
     hints: [
@@ -281,7 +281,7 @@ export default grading.lab({
       steps: electionSteps,
       ...judged(2, 15, "each epoch has one leader at most, and a majority always gets one", {
         [progress]:
-          "Does every server that does not lead have an election timer, and does `view` show a leader? If elections repeat, find a request that gets no vote: what in the voter's state prevents it?",
+          "Does every server that does not lead have an election timer, and does `view` show a leader? If elections repeat, follow one request: is the vote given, and is it counted?",
       }),
     },
     {
@@ -293,7 +293,7 @@ export default grading.lab({
       steps: replicationSteps,
       ...judged(3, 25, "the cluster answers like one server, and all logs agree", {
         [progress]:
-          "Look at what repeats. If it is elections, who could win, and what stops it? If a follower is behind, how much closer does each round bring it? If the leader has the command, when does it count the copies?",
+          "Look at what repeats. If it is elections, does the server that could win have a timer, and get the votes? If it is refusals, what differs, and how much closer does each round come? If the leader has the command, when does it count the copies?",
       }),
     },
     {

@@ -186,6 +186,13 @@ test("a stored run that requires progress of servers that it keeps apart does no
   expect(replayFailure(plans[2]!, serversOf(programOf(14)), kept)).toBeUndefined();
 });
 
+test("a store that ends without a leader is shown the step in which the last one resigned", () => {
+  const source = programOf(13).replace('"heartbeat");\n    resetElectionTimer(out);', '"heartbeat");');
+  const { evidence } = judgeStage(plans[2]!, serversOf(source), { seed: verdictsOf(source)[12]!.seed! });
+  const { frames, ending } = evidence!.storyboard!;
+  expect(JSON.stringify(frames.find(({ step }) => step === ending!.lastProgress))).toContain("stops leading");
+});
+
 const withoutOwnVote = (step: number): string => programOf(step).replace("});\n  leadIfElected(state, out);", "});");
 
 describe("a check", { tags: "long" }, () => {

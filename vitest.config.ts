@@ -16,11 +16,19 @@ interface Suite {
 }
 
 const scoring = [
-  "answers/{cases,exhaustive,generated,measure,predict,pure,score,system,unjudged}",
-  "class/{scores,roster/*}",
-  "class/submissions/{cells,names,times}",
+  "answers/{cases,exhaustive,generated,measure,points,predict,pure,score,stages,system,unjudged}",
+  "class/{contents,feedback,formats,frequent-mistakes,scores,similar,written-points}",
+  "class/roster/*",
+  "class/submissions/{cells,from-a-site,names,read,times}",
 ];
-const savedWork = ["work/{behaviour,corrections,earned-tasks,formats,merge-*,replace}", "page/{edits,merge,restore}"];
+const savedWork = [
+  "work/!(make-samples|sources|term|unusual-clones)",
+  "site/reader/!(clipboard|offline)",
+  "page/{edits,merge,restore}",
+  "page/state/{drafts,exercise,tabs}",
+  "cli/import",
+  "server/copies",
+];
 
 const suites: Record<string, Suite> = {
   repository: { minutes: 2, sharesProcesses: true },

@@ -50,7 +50,7 @@ function buildTargetOf({ moduleId, project }: TestSpecification): string {
   if (/^grading\/class\/(?:portable|handed-out)/.test(path)) return "all";
   const needsNoPage =
     /^(?:library|smoke|repository|notebooks|grading\/(?:answers|class|labs))\//.test(path) ||
-    /^programs\/(?:real|kernel|cluster|etcd|notebook|work|page|cli\/released-flags|course\/(?:evening-tour|short-answers))\b/.test(
+    /^programs\/(?:real|kernel|cluster|etcd|notebook|work|page|site\/reader|server\/copies|cli\/(?:import|released-flags)|course\/(?:evening-tour|short-answers))\b/.test(
       path,
     );
   return needsNoPage ? "commands" : "all";

@@ -69,7 +69,7 @@ test("a check that is stopped keeps the stages that it has finished", async () =
   expect(explainResult(found)).not.toContain("✗");
 });
 
-test("a kept run is tried first by the quick check, and changes no grade", async () => {
+test("a kept run is tried first by the quick check, and changes no grade", { tags: "long" }, async () => {
   const { keep } = (await check(forgetful)).checks[1]!;
   const quick = await check(forgetful, { isQuick: true, kept: { [rare]: keep! } });
   expect(quick.checks[1]).toMatchObject({
@@ -85,25 +85,29 @@ test("a kept run is tried first by the quick check, and changes no grade", async
   expect(graded).toMatchObject({ passed: true, checks: [{}, { note: expect.stringContaining("costs no points") }] });
 });
 
-test("a failing run opens where it first goes wrong, with lines, local variables and what was printed", async () => {
-  const { run, stepped, replay } = (await check(forgetful, { lines: true })).checks[1]!;
-  expect(run!.printed!.flatMap(({ lines }) => lines)).toEqual([1, 1, 2].map((sum) => `the sum becomes ${sum}`));
-  expect(stepped!.steps[stepped!.opening]).toMatchObject({
-    locals: ['onMessage: message = { kind: "Add", amount: 1 }', 'onMessage: from = "ann"', "onMessage: next = 1"],
-    state: ["sum = 0"],
-    stateNames: ["onMessage: state"],
-    printed: ["the sum becomes 1"],
-    changes: [{ field: "sum", before: "0", after: "1" }],
-  });
-  expect(replay).toContain(`await replay("${id}", 2, { seed: 50 });`);
-});
+test(
+  "a failing run opens where it first goes wrong, with lines, local variables and what was printed",
+  { tags: "long" },
+  async () => {
+    const { run, stepped, replay } = (await check(forgetful, { lines: true })).checks[1]!;
+    expect(run!.printed!.flatMap(({ lines }) => lines)).toEqual([1, 1, 2].map((sum) => `the sum becomes ${sum}`));
+    expect(stepped!.steps[stepped!.opening]).toMatchObject({
+      locals: ['onMessage: message = { kind: "Add", amount: 1 }', 'onMessage: from = "ann"', "onMessage: next = 1"],
+      state: ["sum = 0"],
+      stateNames: ["onMessage: state"],
+      printed: ["the sum becomes 1"],
+      changes: [{ field: "sum", before: "0", after: "1" }],
+    });
+    expect(replay).toContain(`await replay("${id}", 2, { seed: 50 });`);
+  },
+);
 
-test("a seed is replayed, also where it passes", async () => {
+test("a seed is replayed, also where it passes", { tags: "long" }, async () => {
   const { passed, run } = (await check(solution, { only: rare, seed: 50, drawings: "all" })).checks[1]!;
   expect([passed, run!.printed!.at(-1)!.lines]).toEqual([true, ["the sum becomes 3"]]);
 });
 
-test("an endless loop is a failing run, and its lines are shown", async () => {
+test("an endless loop is a failing run, and its lines are shown", { tags: "long" }, async () => {
   const looping = (await check(solution.replace("state.sum = next;", "while (next > 0);"), { lines: true })).checks[0]!;
   expect(looping.message).toMatch(/onMessage\(Add from ann\) on node A was stopped after 1000000 steps/);
   expect(looping.stepped!.steps[looping.stepped!.opening]!.locals).toContain("onMessage: next = 1");

@@ -22,7 +22,8 @@ function load(source: string) {
 }
 
 /** Under one limit, as in a check: a limit for each step takes much longer than the step. */
-const inCheck = (name: string, run: () => void) => test(name, () => withTimeLimit(600_000, run));
+const inCheck = (name: string, run: () => void, tags: string[] = []) =>
+  test(name, { tags }, () => withTimeLimit(600_000, run));
 
 const gossip = (onTimer = "") => `
 const server = (peers) => ({
@@ -57,7 +58,7 @@ describe.each([
   ["chance", ""],
   ["a clock that is read now and then", "if (to === 'B') state.told.at = out.localTime;"],
   ["one object in two places", "state.again ??= state.told; state.again.twice = state.rounds;"],
-])("a system with %s", (_name, line) => {
+])("a system with %s", { tags: "long" }, (_name, line) => {
   inCheck("runs as it does natively", () => {
     const { native, nativeView, system } = load(gossip(line));
     for (const seed of [1, 2, 3]) {
@@ -96,20 +97,24 @@ inCheck("an old state can be stepped again, and a view keeps what has not change
   expect(viewOf(right).told).toBe(viewOf(first).told);
 });
 
-inCheck("explore and the shrinker find what they find natively", () => {
-  const { native, nativeView, system } = load(gossip());
-  const short = (viewOf: (state: Data) => Data) =>
-    always("the log is short", (world) => (viewOf(world.state("A")) as { log: Data[] }).log.length < 2);
-  const explored = (protocol: AnyProtocol, viewOf: (state: Data) => Data) => {
-    const found = explore({ protocol, nodes: 3, firings: 2, properties: [short(viewOf)], onFailure: "report" });
-    return [found.distinct, found.counterexample!.lines];
-  };
-  expect(explored(system.withStates, system.viewOf)).toEqual(explored(native, nativeView));
-  const shrunk = (protocol: AnyProtocol, viewOf: (state: Data) => Data) =>
-    checkSeeds({ seeds: 1, run: (seed) => ({ protocol, nodes: 3, seed, untilMs: 200 }), properties: [short(viewOf)] })
-      .smallest!.schedule;
-  expect(shrunk(system.protocol, system.viewOf)).toEqual(shrunk(native, nativeView));
-});
+inCheck(
+  "explore and the shrinker find what they find natively",
+  () => {
+    const { native, nativeView, system } = load(gossip());
+    const short = (viewOf: (state: Data) => Data) =>
+      always("the log is short", (world) => (viewOf(world.state("A")) as { log: Data[] }).log.length < 2);
+    const explored = (protocol: AnyProtocol, viewOf: (state: Data) => Data) => {
+      const found = explore({ protocol, nodes: 3, firings: 2, properties: [short(viewOf)], onFailure: "report" });
+      return [found.distinct, found.counterexample!.lines];
+    };
+    expect(explored(system.withStates, system.viewOf)).toEqual(explored(native, nativeView));
+    const shrunk = (protocol: AnyProtocol, viewOf: (state: Data) => Data) =>
+      checkSeeds({ seeds: 1, run: (seed) => ({ protocol, nodes: 3, seed, untilMs: 200 }), properties: [short(viewOf)] })
+        .smallest!.schedule;
+    expect(shrunk(system.protocol, system.viewOf)).toEqual(shrunk(native, nativeView));
+  },
+  ["long"],
+);
 
 inCheck("nodes share no variables, and a crash loses them", () => {
   const { system } = load(`let boots = 0; ${gossip()}`.replace("rounds: 0", "rounds: 0, boots: ++boots"));
@@ -152,7 +157,7 @@ describe.each([
   ["if (state.log[0]) state.log[0].round = 0;", "frozen, so copy them first"],
   ["return { ...state };", "returned a new state"],
   ["out.complete(1);", "only for the clients"],
-])("a handler that does %s", (line, reason) => {
+])("a handler that does %s", { tags: "long" }, (line, reason) => {
   inCheck("fails, at the same step in both protocols", () => {
     const { system } = load(gossip(line));
     const [fast, open] = [system.protocol, system.withStates].map((one) => run(one, 1, { untilMs: 2000, faults: [] }));
@@ -161,14 +166,18 @@ describe.each([
   });
 });
 
-inCheck("the steps of nodes are not among those of the check", () => {
-  const { system, answer } = load(gossip("for (let turn = 0; turn < 900_000; turn++) {}"));
-  answer.inOneCheck!(() => {
-    // 110 calls of 900,000 steps are all that a check has.
-    for (const seed of [1, 2, 3]) expect(run(system.protocol, seed).failure).toBeUndefined();
-    expect(answer.call("view", { log: [], told: 1 })).toEqual({ log: [], told: 1 });
-  });
-});
+inCheck(
+  "the steps of nodes are not among those of the check",
+  () => {
+    const { system, answer } = load(gossip("for (let turn = 0; turn < 900_000; turn++) {}"));
+    answer.inOneCheck!(() => {
+      // 110 calls of 900,000 steps are all that a check has.
+      for (const seed of [1, 2, 3]) expect(run(system.protocol, seed).failure).toBeUndefined();
+      expect(answer.call("view", { log: [], told: 1 })).toEqual({ log: [], told: 1 });
+    });
+  },
+  ["long"],
+);
 
 inCheck("messages among peers stay unread, and the run is the same", () => {
   const { native, nativeView, answer } = load(gossip());

@@ -21,14 +21,18 @@ test("its faults are plain data, and give the same run without it", { tags: "lon
   }
 });
 
-test("a seed gives the same faults again, also without a trace and with an adversary that was used before", () => {
-  const faults = adversary({ servers, untilMs: 2000 });
-  for (const seed of seeds(5)) {
-    expect(faultsOf(simulate({ protocol, seed, untilMs: 3000, faults, trace: false }))).toEqual(
-      faultsOf(runs()[seed - 1]!),
-    );
-  }
-});
+test(
+  "a seed gives the same faults again, also without a trace and with an adversary that was used before",
+  { tags: "long" },
+  () => {
+    const faults = adversary({ servers, untilMs: 2000 });
+    for (const seed of seeds(5)) {
+      expect(faultsOf(simulate({ protocol, seed, untilMs: 3000, faults, trace: false }))).toEqual(
+        faultsOf(runs()[seed - 1]!),
+      );
+    }
+  },
+);
 
 test("it ends calmly: every node is up, and no message is lost any more", () => {
   for (const { states, trace } of runs()) {

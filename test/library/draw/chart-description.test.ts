@@ -1,4 +1,5 @@
 /** A chart's description says what its rows say, and its caption says how the rows were combined. */
+// @module-tag long
 import { expect, test } from "vitest";
 import { figureOf } from "../../../lib/draw/chart/build";
 import { numbers } from "./scenes";

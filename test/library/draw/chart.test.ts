@@ -1,4 +1,5 @@
 /** Charts: what is drawn is what the rows say, in all three forms, and the same bytes each time. */
+// @module-tag long
 import { describe, expect, test } from "vitest";
 import { chart } from "../../../lib/draw/chart";
 import { figureOf } from "../../../lib/draw/chart/build";
@@ -90,7 +91,7 @@ describe.each(kinds)("a %s chart", (kind) => {
     );
   });
 
-  test("is the same bytes each time, also after others were drawn", { tags: "long" }, () => {
+  test("is the same bytes each time, also after others were drawn", () => {
     const first = JSON.stringify(pictures[kind]().toMimeBundle());
     for (const other of kinds) pictures[other]().toSvg();
     expect(JSON.stringify(pictures[kind]().toMimeBundle())).toBe(first);

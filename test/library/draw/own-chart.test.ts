@@ -1,4 +1,5 @@
 /** `show` draws a reader's own Vega-Lite specification, which reaches nothing outside, and names its mistakes. */
+// @module-tag long
 import { afterEach, expect, test, vi } from "vitest";
 import type { Spec } from "../../../lib/draw/chart/channels";
 import { ownChart } from "../../../lib/draw/chart/own";

@@ -1,4 +1,5 @@
 /** The player's model and playback: what it shows at each step is what the run's nodes really were. */
+// @module-tag long
 import { runInNewContext } from "node:vm";
 import { describe, expect, test } from "vitest";
 import { drop, safetyOf, simulate, twoGenerals } from "distlab";
@@ -42,7 +43,7 @@ function fieldsOf(view: { readonly fields?: object; readonly decided?: unknown }
 }
 
 describe("states", () => {
-  test("at each step are those that the run had", { tags: "long" }, () => {
+  test("at each step are those that the run had", () => {
     expect(wrongSteps(election(), playerModel(election()))).toEqual([]);
     for (let seed = 1; seed <= 80; seed++) {
       expect(wrongSteps(randomRun(seed), playerModel(randomRun(seed))), `seed ${seed}`).toEqual([]);
@@ -293,20 +294,16 @@ describe("the runs behind players", () => {
     },
   });
 
-  test(
-    "are forgotten, the oldest first, when there are too many or too long ones; the newest never",
-    { tags: "long" },
-    () => {
-      for (let shown = 0; shown < 205; shown++) rememberRun(`short ${shown}`, { run: runOf(1), options: {} });
-      expect(recentRun("short 4")).toBeUndefined();
-      expect(recentRun("short 5")).toBeDefined();
-      rememberRun("long 1", { run: runOf(300_000), options: {} });
-      rememberRun("long 2", { run: runOf(300_000), options: {} });
-      expect(recentRun("long 1")).toBeUndefined();
-      rememberRun("very long", { run: runOf(600_000), options: {} });
-      expect([recentRun("long 2"), recentRun("very long")]).toEqual([undefined, expect.anything()]);
-    },
-  );
+  test("are forgotten, the oldest first, when there are too many or too long ones; the newest never", () => {
+    for (let shown = 0; shown < 205; shown++) rememberRun(`short ${shown}`, { run: runOf(1), options: {} });
+    expect(recentRun("short 4")).toBeUndefined();
+    expect(recentRun("short 5")).toBeDefined();
+    rememberRun("long 1", { run: runOf(300_000), options: {} });
+    rememberRun("long 2", { run: runOf(300_000), options: {} });
+    expect(recentRun("long 1")).toBeUndefined();
+    rememberRun("very long", { run: runOf(600_000), options: {} });
+    expect([recentRun("long 2"), recentRun("very long")]).toEqual([undefined, expect.anything()]);
+  });
 });
 
 describe("a model that cannot be shown", () => {
@@ -330,7 +327,7 @@ test("an option that is not allowed is refused with a sentence", () => {
   expect(() => player(election(), { nodes: ["Z"] })).toThrow("nodes has Z");
 });
 
-test("150 random runs can be played to their end", { tags: "long" }, () => {
+test("150 random runs can be played to their end", () => {
   for (let seed = 1; seed <= 150; seed++) {
     const run = randomRun(seed);
     const model = playerModel(run);

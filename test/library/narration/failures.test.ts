@@ -1,4 +1,5 @@
 /** A ✗ of Raft, Paxos or two-phase commit opens narrated, names the rule that was broken, and blames no right step. */
+// @module-tag long
 import {
   bankTransfers,
   crash,

@@ -1,4 +1,5 @@
 /** The incidents of "On call": what every case must have, what links keep, and answers in a cell. */
+// @module-tag long
 import { describe, expect, test } from "vitest";
 import { once } from "../../../lib/draw/drawing";
 import {

@@ -1,4 +1,5 @@
 /** What every kind of problem must do. `-t next-leader` tests one kind. */
+// @module-tag long
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import type { ProblemKind } from "../../../lib/problems/kind";
@@ -45,7 +46,7 @@ describe.each(kinds.map((kind) => [nameOf(kind), kind] as const))("%s", (name, k
   const aims = aimsOf(kind);
   const rightOf = (problem: Problem) => mark(problem, []).right;
 
-  test("on 200 seeds the oracle agrees, and no blind guess solves over a quarter", { tags: "long" }, async () => {
+  test("on 200 seeds the oracle agrees, and no blind guess solves over a quarter", async () => {
     const oracle = "scenes" in kind ? undefined : await oracleOf(name);
     const problems = Array.from({ length: seeds }, (_, seed) =>
       drawProblem(kind, aims[seed % aims.length]!, `${seed}`),
@@ -100,7 +101,7 @@ describe.each(kinds.map((kind) => [nameOf(kind), kind] as const))("%s", (name, k
       }
     });
 
-  test("every choice is explained, in a figure that fits a phone and by a run that is safe", { tags: "long" }, () => {
+  test("every choice is explained, in a figure that fits a phone and by a run that is safe", () => {
     for (const { given } of roundOf(kind, 1)) {
       const choices = kind.choices(given);
       const { figure, ...texts } = kind.ask(given);

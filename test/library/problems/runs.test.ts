@@ -1,4 +1,5 @@
 /** The run that explains a choice does what the explanation says, in the library's own protocol. */
+// @module-tag long
 import { expect, test } from "vitest";
 import { figure } from "../../../lib/draw/figure";
 import { kindOf, mark, roundOf } from "../../../lib/problems/problem";
@@ -40,7 +41,7 @@ test("the acceptor takes a request's ballot exactly if the request is granted", 
   }
 });
 
-test("an entry that can be lost is in no log after the run", { tags: "long" }, () => {
+test("an entry that can be lost is in no log after the run", () => {
   for (const { choice, states } of endings("15-raft-log/safe-entries")) {
     const logs = Object.values(states) as { log: ChunkedLog<{ term: number }> }[];
     expect(

@@ -1,4 +1,5 @@
 /** The model checker settles every claim of every scene of "You are this node", from the claim's words. */
+// @module-tag long
 import { describe, expect, test } from "vitest";
 import { always, canonical, explore, figure } from "../../../lib";
 import { kinds } from "../../../lib/problems/kinds";
@@ -195,7 +196,7 @@ describe.each(scenes)("$name", ({ kind, name, scene, given, claims, right }) => 
     });
 });
 
-test("the oracle notices a coordinator that commits without all votes", { tags: "long" }, () => {
+test("the oracle notices a coordinator that commits without all votes", () => {
   const { scene } = scenes.find(({ name }) => name === "voted-no")!;
   expect(possible(scene, ["P2 has committed"], -1, ["commits only if all have voted yes"])).toHaveLength(1);
 });

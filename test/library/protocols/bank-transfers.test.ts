@@ -18,7 +18,7 @@ test.each([
   expect([states["P1"]?.phase, states["P2"]?.phase]).toEqual([phase, phase]);
 });
 
-test("with an early timer or a crash, the banks agree unless one decides alone", { tags: "long" }, () => {
+test("with an early timer or a crash, the banks agree unless one decides alone", () => {
   const early = { time: "asynchronous", firings: 1, properties: protocol.contract!.safety } as const;
   expect(explore({ ...early, protocol }).holds).toBe(true);
   expect(explore({ ...early, protocol, firings: 0, faults: { crashes: 1, restarts: 1 } }).holds).toBe(true);

@@ -97,19 +97,23 @@ describe("gossip (Demers and others 1987)", () => {
       expect(exchanges.map((exchange) => rounds(exchange, count - 1))).toEqual([12.6, 9.8, 5.9]);
     });
 
-    test("the last tenth costs push three times as many rounds as the others", () => {
+    test("the last tenth costs push three times as many rounds as the others", { tags: "long" }, () => {
       expect(exchanges.map((exchange) => rounds(exchange, count / 10))).toEqual([3.5, 1, 0.9]);
     });
 
-    test("pull squares the share of those who have not heard, push divides it by e^(1 - share): to within 10%", () => {
-      const pull = (left: number): number => (left * Math.max(0, left - 1)) / (count - 1);
-      const push = (left: number): number => left * (1 - 1 / (count - 1)) ** (count - left);
-      expect(Math.abs(asPredicted("pull", pull) - 1)).toBeLessThan(0.1);
-      expect(Math.abs(asPredicted("push", push) - 1)).toBeLessThan(0.1);
-      // Each is far from the other's law.
-      expect(asPredicted("pull", push)).toBeLessThan(0.8);
-      expect(asPredicted("push", pull)).toBeGreaterThan(1.2);
-    });
+    test(
+      "pull squares the share of those who have not heard, push divides it by e^(1 - share): to within 10%",
+      { tags: "long" },
+      () => {
+        const pull = (left: number): number => (left * Math.max(0, left - 1)) / (count - 1);
+        const push = (left: number): number => left * (1 - 1 / (count - 1)) ** (count - left);
+        expect(Math.abs(asPredicted("pull", pull) - 1)).toBeLessThan(0.1);
+        expect(Math.abs(asPredicted("push", push) - 1)).toBeLessThan(0.1);
+        // Each is far from the other's law.
+        expect(asPredicted("pull", push)).toBeLessThan(0.8);
+        expect(asPredicted("push", pull)).toBeGreaterThan(1.2);
+      },
+    );
   });
 
   test("who was down while the rumour went round learns it by comparing", () => {

@@ -79,7 +79,7 @@ describe("OM(m) (Lamport, Shostak and Pease 1982, section 3)", () => {
     expect(withstands(4, ["C", "D"], "attack")).toBe(false);
   });
 
-  test("a broken twin, seven generals who prepare for one traitor only, falls to two", () => {
+  test("a broken twin, seven generals who prepare for one traitor only, falls to two", { tags: "long" }, () => {
     const violations = Array.from({ length: 300 }, (_, index) =>
       simulate({
         protocol: oralMessages({ members: 7, traitorsTolerated: 1, traitors: ["A", "B"] }),

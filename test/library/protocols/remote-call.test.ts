@@ -50,20 +50,16 @@ describe("a remote call (Birrell and Nelson 1984)", () => {
       knockedOut,
     });
 
-  test(
-    "in every interleaving of two calls with a loss, a copy and two crashes: at most once, and no lie",
-    { tags: "long" },
-    () => {
-      const found = everything("on disk");
-      expect([found.complete, found.counterexample, found.distinct]).toMatchInlineSnapshot(`
+  test("in every interleaving of two calls with a loss, a copy and two crashes: at most once, and no lie", () => {
+    const found = everything("on disk");
+    expect([found.complete, found.counterexample, found.distinct]).toMatchInlineSnapshot(`
       [
         true,
         undefined,
         131934,
       ]
     `);
-    },
-  );
+  });
 
   test("without memory a call is performed twice after 2 steps; without saves an answer is a lie after 3", () => {
     const forgetful = everything("nowhere").counterexample!;

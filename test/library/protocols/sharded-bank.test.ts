@@ -25,7 +25,7 @@ describe("a transfer", () => {
     expect(bankAccounts(run.states)).toEqual({ Ann: { balance: 100, lock: null } });
   });
 
-  test("whose teller never comes back is aborted by whoever finds its lock in the way", { tags: "long" }, () => {
+  test("whose teller never comes back is aborted by whoever finds its lock in the way", () => {
     const x: BankOperation[] = [{ kind: "transfer", from: "Ann", to: "Bob", amount: 30 }];
     const protocol = shardedBank({ tellers: { x, y: [{ kind: "get", key: "Ann" }] }, pauseMs: [50, 60] });
     const found: number[] = [];

@@ -79,29 +79,21 @@ describe("the anomalies in SQL occur at the same levels as those of the library"
     [read("x") + read("xy"), write("x", -40) + write("xy", 40)],
     [leave(1), leave(10)],
   ];
-  test.each(anomalies.map((anomaly, at) => ({ ...anomaly, bodies: inSql[at]! })))(
-    "$name",
-    { tags: "long" },
-    ({ example, bodies }) => {
-      expect(isolationLevels.map((level) => explore({ protocol: store(level, bodies) }).holds)).toEqual(
-        isolationLevels.map((isolation) => explore({ protocol: transactionalStore({ isolation, ...example }) }).holds),
-      );
-    },
-  );
+  test.each(anomalies.map((anomaly, at) => ({ ...anomaly, bodies: inSql[at]! })))("$name", ({ example, bodies }) => {
+    expect(isolationLevels.map((level) => explore({ protocol: store(level, bodies) }).holds)).toEqual(
+      isolationLevels.map((isolation) => explore({ protocol: transactionalStore({ isolation, ...example }) }).holds),
+    );
+  });
 });
 
-test(
-  "an update is lost, unless the database adds, the read locks, or a stronger level retries",
-  { tags: "long" },
-  () => {
-    expect(ends("read committed", [add, add])).toEqual([1, 2]);
-    expect(ends("read committed", Array(3).fill(write("x", "n + 1")))).toEqual([3]);
-    expect(ends("read committed", Array(2).fill(add.replace(";", " for update;")))).toEqual([2]);
-    expect(ends("snapshot", [add, add])).toEqual([1, 2]);
-    for (const level of ["snapshot", "serializable", "two-phase locking"] as const)
-      expect(ends(level, [add, add], { attempts: 3 }), level).toEqual([2]);
-  },
-);
+test("an update is lost, unless the database adds, the read locks, or a stronger level retries", () => {
+  expect(ends("read committed", [add, add])).toEqual([1, 2]);
+  expect(ends("read committed", Array(3).fill(write("x", "n + 1")))).toEqual([3]);
+  expect(ends("read committed", Array(2).fill(add.replace(";", " for update;")))).toEqual([2]);
+  expect(ends("snapshot", [add, add])).toEqual([1, 2]);
+  for (const level of ["snapshot", "serializable", "two-phase locking"] as const)
+    expect(ends(level, [add, add], { attempts: 3 }), level).toEqual([2]);
+});
 
 test("a key is unique, also between concurrent inserts", () => {
   const insert = `insert into booking values (7); ${write("x", "n + 1")}`;

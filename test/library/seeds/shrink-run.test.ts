@@ -76,7 +76,7 @@ describe("a property that fails", () => {
     expect(Math.max(...failure().lines.map((line) => line.length))).toBeLessThanOrEqual(120);
   });
 
-  it("marks the last step, or the first that breaks a suspect", () => {
+  it("marks the last step, or the first that breaks a suspect", { tags: "long" }, () => {
     expect(failure().wrongStep).toBe(7);
     const isSaved = always<State, never, State>("votes are saved", (world) => {
       const forgetful = servers.find(
@@ -100,7 +100,7 @@ describe("a property that fails", () => {
     );
   });
 
-  it("can be kept, and plays as long as the mistake is there", () => {
+  it("can be kept, and plays as long as the mistake is there", { tags: "long" }, () => {
     const schedule = JSON.parse(JSON.stringify(failure().schedule)) as ReturnType<typeof failure>["schedule"];
     expect(shrinkRun(runs()[0]!, { schedule, movesMax: 0 })!.lines).toEqual(failure().lines);
     expect(playSchedule(runs()[0]!, schedule).property).toBe(oneLeader.name);

@@ -1,4 +1,5 @@
 /** The consumer of a log as sequential code: what crashes do to it, how it can end, and how its runs are drawn. */
+// @module-tag long
 import { describe, expect, test } from "vitest";
 import { crashEverywhere, endings, logBroker, mailService, overTime, pause, player, rowStore } from "distlab";
 import { sequential, service, simulate, spaceTime } from "distlab";

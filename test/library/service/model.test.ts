@@ -1,4 +1,5 @@
 /** What emerges in a service under load, each beside its control run; how handlers wait; and what is refused. */
+// @module-tag long
 import { describe, expect, test } from "vitest";
 import { createRandom, priceList, simulateService } from "distlab";
 import type { ServiceDesign, ServiceFault, ServiceHandler, ServiceParts, ServiceScene } from "distlab";
@@ -248,7 +249,7 @@ describe("a queue", () => {
   });
 });
 
-test("under random faults, each user has one outcome, and all copies' writes are safe", { tags: "long" }, () => {
+test("under random faults, each user has one outcome, and all copies' writes are safe", () => {
   const targets = ["zone-1", "zone-2", "db", "db-2", "db-5", "web", "queue", "worker", "proxy"];
   for (let seed = 1; seed <= 60; seed++) {
     const random = createRandom(seed);

@@ -155,20 +155,24 @@ describe("copysets (Cidon et al. 2013)", () => {
     expect(new Set(groups.flat()).size).toBe(999);
   });
 
-  test("5,000 nodes, R = 3, 1% down: random replicas lose data nearly always, copysets in 0.15% of cases, within 0.1 points", () => {
-    const random = createRandom(5);
-    const cluster = names(5000);
-    const groups = copysets(cluster, { replicas: 3, scatterWidth: 2, random: random.next });
-    const rounds = 20_000;
-    let lost = 0;
-    for (let round = 0; round < rounds; round++) {
-      const down = new Set<string>();
-      while (down.size < 50) down.add(cluster[random.index(5000)]!);
-      // A group is lost if all of it is down; only groups of a node that is down need a look.
-      if (lostGroup(groups, down)) lost += 1;
-    }
-    expect(Math.abs(lost / rounds - 0.0015)).toBeLessThan(0.001);
-  });
+  test(
+    "5,000 nodes, R = 3, 1% down: random replicas lose data nearly always, copysets in 0.15% of cases, within 0.1 points",
+    { tags: "long" },
+    () => {
+      const random = createRandom(5);
+      const cluster = names(5000);
+      const groups = copysets(cluster, { replicas: 3, scatterWidth: 2, random: random.next });
+      const rounds = 20_000;
+      let lost = 0;
+      for (let round = 0; round < rounds; round++) {
+        const down = new Set<string>();
+        while (down.size < 50) down.add(cluster[random.index(5000)]!);
+        // A group is lost if all of it is down; only groups of a node that is down need a look.
+        if (lostGroup(groups, down)) lost += 1;
+      }
+      expect(Math.abs(lost / rounds - 0.0015)).toBeLessThan(0.001);
+    },
+  );
 });
 
 function lostGroup(groups: readonly (readonly string[])[], down: ReadonlySet<string>): boolean {

@@ -1,4 +1,5 @@
 /** What a page asks of a run that it shows, and how two futures are told apart. */
+// @module-tag long
 import { describe, expect, test } from "vitest";
 import { player } from "../../../lib/draw/player";
 import { playerMimeType } from "../../../lib/draw/player/model";
@@ -70,24 +71,20 @@ describe("chapter 15's train: a cable is cut from 100 to 700 ms", () => {
 ]`);
   });
 
-  test(
-    "a second change is compared with the original run too, and its changes alone make it again",
-    { tags: "long" },
-    () => {
-      const event = eventAt(train, 200);
-      const first = ask({ player: name, event, change: { kind: "crash", node: "C" } }) as ChangedRun;
-      const second = ask({
-        player: first.player,
-        event,
-        change: { kind: "pause", node: "E", forMs: 50 },
-      }) as ChangedRun;
-      expect(second.story).toEqual([`C crashes at ${first.when}`, `E pauses for 50 ms at ${second.when}`]);
-      expect(second.differences).toEqual(
-        JSON.parse(JSON.stringify(differencesBetween(train, withChanges(train, second.changes).run))),
-      );
-      expect(ask({ player: name, event: 0, changes: second.changes, show: true })).toEqual(second);
-    },
-  );
+  test("a second change is compared with the original run too, and its changes alone make it again", () => {
+    const event = eventAt(train, 200);
+    const first = ask({ player: name, event, change: { kind: "crash", node: "C" } }) as ChangedRun;
+    const second = ask({
+      player: first.player,
+      event,
+      change: { kind: "pause", node: "E", forMs: 50 },
+    }) as ChangedRun;
+    expect(second.story).toEqual([`C crashes at ${first.when}`, `E pauses for 50 ms at ${second.when}`]);
+    expect(second.differences).toEqual(
+      JSON.parse(JSON.stringify(differencesBetween(train, withChanges(train, second.changes).run))),
+    );
+    expect(ask({ player: name, event: 0, changes: second.changes, show: true })).toEqual(second);
+  });
 
   test("both runs are drawn to one scale", () => {
     const change = { kind: "crash", node: "C" } as const;
@@ -96,7 +93,7 @@ describe("chapter 15's train: a cable is cut from 100 to 700 ms", () => {
     expect(model.layout.ticks.length).toBeGreaterThan(5);
   });
 
-  test("every change that is offered can be made", { tags: "long" }, () => {
+  test("every change that is offered can be made", () => {
     const changes = offeredChanges(train, eventAt(train, 130));
     expect(new Set(changes.map(({ kind }) => kind)).size).toBeGreaterThanOrEqual(5);
     for (const change of changes.filter((_, index) => index % 7 === 0))
@@ -147,7 +144,7 @@ describe("a run that is too long to be drawn whole", () => {
     return { events: run.trace.events, ...shown(run) };
   });
 
-  test("is read part by part: each event is in the part that is asked for", { tags: "long" }, () => {
+  test("is read part by part: each event is in the part that is asked for", () => {
     const { events, name, model } = longRun();
     expect(model.beyond).toEqual({ earlier: false, later: true });
     for (let event = 0; event < events.length; event += 97) {

@@ -79,20 +79,24 @@ test.each(formatsFrom(7))("format %i: a cell that both sides have edited is merg
   expect([source].flat().join("")).toBe("// above\n2 + 2\n// below");
 });
 
-test.each(formatsFrom(7))("format %i: links to problems, and answers in a cell, stay right", (format) => {
-  const rounds = JSON.parse(readFileSync(join(formats, `${format}/problems.json`), "utf8"));
-  expect(rounds.length).toBeGreaterThan(10);
-  for (const { id: kind, links, answers } of rounds) {
-    expect(links.map((link: string) => mark(problemIn(link), []).right)).toEqual(answers);
-    const drawing = roundDrawing(kind, { answers });
-    // An incident shows its marking only after an action.
-    if (kind.startsWith("on-call/"))
-      expect(drawing.toMimeBundle()["application/vnd.distlab.answers+json"]).toMatchObject(
-        links.map(() => ({ isRight: true })),
-      );
-    else expect(String(drawing), kind).toContain(`solved ${links.length} of ${links.length}.`);
-  }
-});
+test.each(formatsFrom(7))(
+  "format %i: links to problems, and answers in a cell, stay right",
+  { tags: "long" },
+  (format) => {
+    const rounds = JSON.parse(readFileSync(join(formats, `${format}/problems.json`), "utf8"));
+    expect(rounds.length).toBeGreaterThan(10);
+    for (const { id: kind, links, answers } of rounds) {
+      expect(links.map((link: string) => mark(problemIn(link), []).right)).toEqual(answers);
+      const drawing = roundDrawing(kind, { answers });
+      // An incident shows its marking only after an action.
+      if (kind.startsWith("on-call/"))
+        expect(drawing.toMimeBundle()["application/vnd.distlab.answers+json"]).toMatchObject(
+          links.map(() => ({ isRight: true })),
+        );
+      else expect(String(drawing), kind).toContain(`solved ${links.length} of ${links.length}.`);
+    }
+  },
+);
 
 test.each(formatsFrom(8))("format %i: a chapter stays done when it gains a task", async (format) => {
   const learner = copyOf(`${format}/learner`);

@@ -265,7 +265,7 @@ test.each([id, "find-disagreement", " Find-Disagreement "])("a cell with the tag
   expect(answersOf(await read([handedIn({ "eve.ipynb": notebook })]))).toEqual({ eve: "right" });
 });
 
-test("what cannot be judged is a row that says why, and what to hand in", async () => {
+test("what cannot be judged is a row that says why, and what to hand in", { tags: "long" }, async () => {
   const bomb = gzipSync(Buffer.alloc(130 * 1024 * 1024));
   const deep = zipOf({ "b.zip": zipOf({ "c.zip": zipOf({ "d.zip": zipOf({ [file]: right }) }) }) });
   const files = { "a.rar": "Rar!", "b.7z": "7z", "c.pdf": "%PDF", "d.zip": "no zip", "e.tgz": bomb, "f.zip": deep };
@@ -518,7 +518,7 @@ test.each<[string, Files, number]>([
   expect((await read([handedIn(files)])).submissions).toMatchObject([{ handedIn: time }]);
 });
 
-test("a learner may hand in 20 archives and files of 4 MB; what is not used is named", async () => {
+test("a learner may hand in 20 archives and files of 4 MB; what is not used is named", { tags: "long" }, async () => {
   const archives = Object.fromEntries(
     Array.from({ length: 21 }, (_, index) => [`ada/${10 + index}.zip`, zipOf({ "a.pdf": "" })]),
   );

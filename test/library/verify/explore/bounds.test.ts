@@ -58,7 +58,7 @@ describe("what is found within bounds is true of the whole", () => {
     until: fc.constantFrom("first violation" as const, "everything" as const),
   });
 
-  test("for plain models, with every kind of bound", { tags: "long" }, () => {
+  test("for plain models, with every kind of bound", () => {
     const seen = new Set<string>();
     const check = ({ next, good, inside }: Graph, { isWithin, states, depth, order, until }: Bounds): void => {
       const model: Model<{ at: number }> = {
@@ -78,7 +78,7 @@ describe("what is found within bounds is true of the whole", () => {
     expect(seen.size).toBe(9);
   });
 
-  test("for protocols whose timers may fire only so often", { tags: "long" }, () => {
+  test("for protocols whose timers may fire only so often", () => {
     const nodes = ["A", "B", "C"];
     const seen = new Set<string>();
     fc.assert(

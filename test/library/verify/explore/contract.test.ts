@@ -73,7 +73,7 @@ describe("checkContract", () => {
 });
 
 describe("knockOut", () => {
-  test("answers why a line is there with the shortest disaster without it", { tags: "long" }, () => {
+  test("answers why a line is there with the shortest disaster without it", () => {
     const protocol = twoPhaseCommit({ votes: "either" });
     const report = knockOut({ protocol, network: "persistent", faults: { crashes: 1, restarts: 1 } });
     expect(report.intact.holds).toBe(true);

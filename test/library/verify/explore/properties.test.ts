@@ -206,7 +206,7 @@ describe("a counterexample of canAlwaysReach goes on, to show why nothing leads 
     expect(String(counterexample)).toContain("After this, the same steps can repeat for ever.");
   });
 
-  test("with a protocol's messages and timers, and without a fault", { tags: "long" }, () => {
+  test("with a protocol's messages and timers, and without a fault", () => {
     const protocol = twoPhaseCommit();
     const found = explore({
       protocol,

@@ -288,7 +288,7 @@ function closure(pairs: readonly string[], size: number): readonly string[] | un
   return [...all].some((pair) => pair[0] === pair[1]) ? undefined : [...all];
 }
 
-test("there are as many partial orders as there should be", () => {
+test("there are as many partial orders as there should be", { tags: "long" }, () => {
   expect([1, 2, 3, 4, 5].map((size) => ordersOf(size).length)).toEqual([1, 3, 19, 219, 4231]);
 });
 

@@ -17,7 +17,7 @@ import type { Call, Outcome } from "./definitions";
 import { storeHistory } from "./store-histories";
 
 const count = Number(process.env["DISTLAB_HISTORIES"] ?? 2000);
-const long = { tags: "long", timeout: 30 * count };
+const limit = { timeout: 30 * count };
 
 type Example = ReturnType<typeof storeHistory>;
 const examples = lazy(() => Array.from({ length: count }, (_, seed) => storeHistory(seed)));
@@ -41,21 +41,21 @@ function expectAgreement(check: (example: Example) => HistoryVerdict, define: (e
   expect(tally.violation).toBeGreaterThan(count / 500);
 }
 
-test("checkLinearizable agrees with the definition", long, () => {
+test("checkLinearizable agrees with the definition", limit, () => {
   expectAgreement(
     ({ history, initial, time }) => checkLinearizable(history, models.keyValue({ initial }), { time }),
     ({ calls, initial }) => heldIf(isLinearizable(calls, initial)),
   );
 });
 
-test("checkSequential agrees with the definition", long, () => {
+test("checkSequential agrees with the definition", limit, () => {
   expectAgreement(
     ({ history, initial, time }) => checkSequential(history, models.keyValue({ initial }), { time }),
     ({ calls, initial }) => heldIf(isSequential(calls, initial)),
   );
 });
 
-test.each(["weak", "memory", "convergent"] as const)("checkCausal agrees with the definition: %s", long, (variant) => {
+test.each(["weak", "memory", "convergent"] as const)("checkCausal agrees with the definition: %s", limit, (variant) => {
   expectAgreement(
     ({ history, initial, time }) => checkCausal(history, { initial, time, variant }),
     ({ calls, initial }) => heldIf(isCausal(calls, initial, variant)),
@@ -64,7 +64,7 @@ test.each(["weak", "memory", "convergent"] as const)("checkCausal agrees with th
 
 test.each(everyPair({ guarantee: sessionGuarantees, writeOrder: ["real time", "any"] }))(
   "checkSession agrees with the definition: $guarantee, with writes in $writeOrder order",
-  long,
+  limit,
   ({ guarantee, writeOrder }) => {
     expectAgreement(
       ({ history, initial, time }) => checkSession(history, guarantee, { initial, time, writeOrder }),
@@ -73,7 +73,7 @@ test.each(everyPair({ guarantee: sessionGuarantees, writeOrder: ["real time", "a
   },
 );
 
-test.each([0, 2])("checkConvergence agrees with the definition, with %i ms to settle", long, (settleMs) => {
+test.each([0, 2])("checkConvergence agrees with the definition, with %i ms to settle", limit, (settleMs) => {
   expectAgreement(
     ({ history, initial, time }) => checkConvergence(history, { initial, time, settleMs }),
     ({ calls, initial }) => convergenceOutcome(calls, initial, settleMs),

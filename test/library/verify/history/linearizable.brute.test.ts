@@ -46,6 +46,14 @@ function compare(check: Check): Comparison {
 
 const itself: Check = (history, model) => checkLinearizable(history, model).verdict;
 
+test("a few short histories of every model get the verdict that trying out every order gives", () => {
+  for (const { of, history } of fc.sample(drawnHistory(undefined, 6), { seed: 5, numRuns: 1_500 })) {
+    const { model, definition } = subjectOf(of);
+    const isPossible = partsOf(history, definition).every((part) => bruteForce(part, definition) !== undefined);
+    expect(itself(history, model), JSON.stringify({ of, history })).toBe(isPossible ? "linearizable" : "violation");
+  }
+});
+
 test("trying out every order gives the same verdict on 11,000 random histories", { tags: "long" }, () => {
   const { disagreement, held, violated } = compare(itself);
   expect(disagreement).toBeUndefined();

@@ -288,7 +288,7 @@ describe("limits", () => {
     }),
   ];
 
-  test("a search that would keep too many configurations answers unknown", { tags: "long" }, () => {
+  test("a search that would keep too many configurations answers unknown", () => {
     const found = checkLinearizable(hard, models.queue(), { configurationsMax: 100, timeLimitMs: 600_000 });
     expect(found).toMatchObject({
       verdict: "unknown",
@@ -305,7 +305,7 @@ describe("limits", () => {
     });
   });
 
-  test("a violation of one key is found although another key is beyond its means", { tags: "long" }, () => {
+  test("a violation of one key is found although another key is beyond its means", () => {
     const model: HistoryModel = {
       ...models.queue(),
       partition: (operation) => String((operation as { queue?: string }).queue),

@@ -128,7 +128,7 @@ describe.each(["real time", "any"] as const)("repeated values, with writes in %s
     );
   });
 
-  test("a reader may see a flag change as often as it did, and no more often", { tags: "long" }, () => {
+  test("a reader may see a flag change as often as it did, and no more often", () => {
     expect(broken(flag(toggles(16), toggles(16)), { writeOrder })).toEqual([]);
     expect(broken(flag(toggles(16), toggles(17)), { writeOrder })).toContain("monotonic reads");
   });

@@ -213,15 +213,15 @@ function smallEnough(seed: number, setting: Setting) {
   throw new Error(`seed ${seed} gives no protocol with at most ${statesMax} states`);
 }
 
-test.each(settings.map((setting, index) => ({ ...setting, index })))(
-  "explore finds the oracle's states and verdicts: options $index, $time time, $network network",
-  { tags: "long", timeout: 30_000 * protocolsPerSetting },
-  (setting) => {
+for (const [index, setting] of settings.entries()) {
+  const title = `explore finds the oracle's states and verdicts: options ${index}, ${setting.time} time, ${setting.network} network`;
+  // Every third setting is a quick test.
+  test(title, { tags: index % 3 === 0 ? [] : ["long"], timeout: 30_000 * protocolsPerSetting }, () => {
     for (let round = 0; round < protocolsPerSetting; round++) {
-      const { system, all, about } = smallEnough(round * settings.length + setting.index, setting);
+      const { system, all, about } = smallEnough(round * settings.length + index, setting);
       expectSameStates(system, setting, all, about);
       expectSameVerdicts(system, setting, all, about);
       expectRealDeadlocks(system, all, about);
     }
-  },
-);
+  });
+}

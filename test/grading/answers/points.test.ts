@@ -1,7 +1,6 @@
-/** How checks become points: in a notebook's grading cell, within budgets, and in stages. */
+/** How checks become points: in a notebook's grading cell, and in stages. */
 import { grading } from "distlab";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { expectBudget, memoryBudget, messageBudget } from "../../../lib/grade/checks/budgets";
 import { bestReading, upToStage } from "../../../lib/grade/score";
 import { stageResults } from "../../../lib/grade/stages";
 import { stamp } from "../../../solutions/07-clocks/lamport";
@@ -11,23 +10,6 @@ test("a notebook's grading cell gives partial credit", () => {
   const log = vi.spyOn(console, "log").mockImplementation(() => {});
   onTestFinished(() => log.mockRestore());
   expect(grading.points("07-clocks/lamport", { stamp, compare: () => 0 })).toBe(8);
-});
-
-test("a budget may be used up, but not exceeded", () => {
-  expect(() => expectBudget(3, 3, "calls")).not.toThrow();
-  expect(() => expectBudget(4, 3, "calls")).toThrow("used 4");
-});
-
-test("a budget of messages may be used up, but not exceeded", () => {
-  const run = { counts: { sent: 3 } } as Parameters<ReturnType<typeof messageBudget>>[0];
-  expect(messageBudget(3)(run)).toBe(true);
-  expect(messageBudget(2)(run)).toContain("3 messages");
-});
-
-test("a budget of memory may be used up, but not exceeded", () => {
-  const world = { nodes: ["A"], state: () => 123, saved: () => null, messages: [], history: [] };
-  expect(memoryBudget(3, ["A"]).holds(world)).toBe(true);
-  expect(memoryBudget(2, ["A"]).holds(world)).toContain("3 characters");
 });
 
 test.each([

@@ -67,23 +67,19 @@ const write = (path: string, text: string, when = new Date()): void => {
 const record = (path: string): Record<string, unknown> => JSON.parse(mine(path)) as Record<string, unknown>;
 
 describe("a copy of the first edition, without its history", () => {
-  test(
-    "answers, the edited chapter, a notebook of one's own, points, progress and predictions are here",
-    { tags: "long" },
-    async () => {
-      const { exitCode, out } = await type("import", sample);
-      expect(exitCode).toBe(0);
-      for (const path of [...answers, "notebooks/my-notes.ipynb"]) {
-        expect(mine(path)).toBe(readFileSync(join(sample, path), "utf8"));
-        expect(out).toContain(path);
-      }
-      expect(out).toContain("notebooks/09-sharding.ipynb  (1 cell edited)");
-      expect(out).toContain("Progress: 10 cells run, 1 prediction, points of 3 exercises");
-      expect(existsSync(join(learner, "exercises/09-sharding/jump-inverted.ts"))).toBe(false);
-      expect((await type("list")).out).toMatch(/09 .* 21 of \d+ points .*[1-9]\d*% done/);
-      expect(record(".distlab/predictions.json")).toHaveProperty(["09-sharding/the-fifth", "answer"], "about 80 %");
-    },
-  );
+  test("answers, the edited chapter, a notebook of one's own, points, progress and predictions are here", async () => {
+    const { exitCode, out } = await type("import", sample);
+    expect(exitCode).toBe(0);
+    for (const path of [...answers, "notebooks/my-notes.ipynb"]) {
+      expect(mine(path)).toBe(readFileSync(join(sample, path), "utf8"));
+      expect(out).toContain(path);
+    }
+    expect(out).toContain("notebooks/09-sharding.ipynb  (1 cell edited)");
+    expect(out).toContain("Progress: 10 cells run, 1 prediction, points of 3 exercises");
+    expect(existsSync(join(learner, "exercises/09-sharding/jump-inverted.ts"))).toBe(false);
+    expect((await type("list")).out).toMatch(/09 .* 21 of \d+ points .*[1-9]\d*% done/);
+    expect(record(".distlab/predictions.json")).toHaveProperty(["09-sharding/the-fifth", "answer"], "about 80 %");
+  });
 
   test(
     "the chapter is today's, and links to the learner's cell, which needs a name that is gone",

@@ -87,7 +87,7 @@ function overrides(files: readonly CodeFile[], one: RuleRun, other: RuleRun): bo
   return linesOf(files[one.file]!)[from - 1]!.text.trimStart().startsWith("override ");
 }
 
-/** Whether a rule only forwards to the next one. */
+/** Whether a rule only forwards to the next one. One that computes an argument may hold the mistake. */
 function onlyForwards(files: readonly CodeFile[], { file, rule }: RuleRun, next: RuleRun | undefined): boolean {
   const { sites, text } = files[file]!;
   const [onlySite, ...otherSites] = sites.filter((site) => site.rule === rule);
@@ -95,7 +95,7 @@ function onlyForwards(files: readonly CodeFile[], { file, rule }: RuleRun, next:
   const { name } = files[next.file]!.rules[next.rule]!;
   return text
     .slice(onlySite!.start, onlySite!.end)
-    .replace(/\([^()]*\);?$/, "")
+    .replace(/\([\w\s,]*\);?$/, "")
     .endsWith(name);
 }
 

@@ -183,7 +183,9 @@ test("without scripts, the page has the numbered stops", async () => {
   const page = await (await newContext(browser, server, { javaScriptEnabled: false })).newPage();
   await page.goto(`${server.origin}/${election}.html`);
   const room = page.locator(".player-room[data-narrated]").first();
-  await poll(() => room.ariaSnapshot()).toMatch(/1\. No server leads[^]*9\. In the end/);
+  await poll(() => room.getByRole("img").getAttribute("aria-label")).toMatch(
+    /1\. \(0 ms\) No server leads[^]*In the end/,
+  );
   await save(room, "no scripts", "stops");
 }, 120_000);
 

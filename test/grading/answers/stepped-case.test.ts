@@ -6,6 +6,7 @@ import type { SteppedCase } from "../../../lib/grade/feedback/stepped-case";
 import { recordJudgeMessage, emptyJudgeReport } from "../../../lib/grade/processes/messages";
 import { rulesOf } from "../../../lib/lines/reading";
 import { grading, root } from "./both-ways";
+import { mistakenLines, wrongAnswersTo } from "./mistakes";
 
 const receiver = "05-two-generals/idempotent-receiver";
 const cache = "03-building-blocks/lru-cache";
@@ -168,4 +169,12 @@ test("what a judge tells is cut to size, and holds only sites that the file has"
     { kind: "run", opening: 0, steps: [null] },
   ])
     expect(steppedCase(told, file)).toBeUndefined();
+});
+
+test("a function that only calls another is shown if it computes an argument", async () => {
+  const wrong = wrongAnswersTo("14-raft-election/follower-rules").find(({ name }) => name === "resigns-at-any-reply")!;
+  const { id, source, caughtBy } = wrong;
+  const { checks } = await grading.checkFile({ root, id, source, types: false, lines: true, only: caughtBy });
+  const { file, steps } = checks.find(({ name }) => name === caughtBy)!.stepped!;
+  expect(rulesOf([file], steps[0]!)[0]!.lines).toEqual(mistakenLines(wrong));
 });

@@ -73,3 +73,14 @@ test("a reading that could not be judged is named", async () => {
   const { note } = await bestReading(twoReadings, wrong, async () => ({ ...wrong, unjudged: true }));
   expect(note).toContain("could not be judged: sum from cell 2");
 });
+
+test("a later reading does not replace a better one", async () => {
+  const fallbacks = ["better", "worse"].map((source) => ({ source, taken: source }));
+  const judgeReading = async (source: string) => judge(() => (source === "better" ? 3 : 0));
+  const { result } = await bestReading(
+    { source: "", fallbacks },
+    judge(() => -1),
+    judgeReading,
+  );
+  expect(result.score).toBe(2);
+});

@@ -1,6 +1,6 @@
 /** After every step of a run, a copy of the node is restarted from its disk, and must still know what it has promised. */
 import { isDeepStrictEqual } from "node:util";
-import { adversary, always, simulate } from "distlab";
+import { adversary, always, crash, raft, raftElection, simulate } from "distlab";
 import type { AnyProtocol, Data } from "distlab";
 import { expect, test } from "vitest";
 import { SingleNode } from "./single-node";
@@ -74,3 +74,12 @@ test.each(Object.entries(durableFields))("%s keeps %j across a restart at any mo
   }
   expect(compared).toEqual(new Set(fields));
 });
+
+test.each(Object.entries({ raft, raftElection }))(
+  "with a first leader, %s still restarts in its saved term",
+  (_, make) => {
+    const protocol = make({ members: 3, firstLeader: "A" }) as AnyProtocol;
+    const { saved } = simulate({ protocol, faults: [crash("A", { atMs: 10 })], untilMs: 1000 });
+    expect(new SingleNode<Fields>(protocol, "B", saved["B"]).state["currentTerm"]).toBeGreaterThan(1);
+  },
+);

@@ -57,7 +57,7 @@ describe.each(Object.entries(places))("in %s", (_where, open) => {
   test("a check is noted with the text that was checked, and the most points stay", async () => {
     const { store, again } = await open();
     const { answers, attempts } = workIn(store);
-    for (const text of ["!!!", "!"]) {
+    for (const text of ["!!!", "!!", "!"]) {
       await answers.save(id, text, (await answers.read(id)).version);
       await attempts.check(id);
     }

@@ -105,3 +105,30 @@ describe("a write that never returns, with 5 ms to settle after its call at 10 m
     expect(checkConvergence(history, { settleMs: 5 }).verdict).toBe(verdict);
   });
 });
+
+test("of two equal items in a queue, the one whose enqueue returned first can leave first", () => {
+  const history = [
+    { client: "A", operation: call("enqueue", "x"), result: null, invoked: 0, returned: 10 },
+    { client: "B", operation: call("enqueue", "x"), result: null, invoked: 1, returned: 2 },
+    { client: "B", operation: call("enqueue", "y"), result: null, invoked: 3, returned: 4 },
+    ...["x", "y", "x"].map((result, at) => ({
+      client: "C",
+      operation: dequeue,
+      result,
+      invoked: 20 + 2 * at,
+      returned: 21 + 2 * at,
+    })),
+  ];
+  expect(checkLinearizable(history, models.queue()).verdict).toBe("linearizable");
+});
+
+test("appends are linearizable whatever the case and the accents of their texts", () => {
+  const history = ["a", "B", "é", "Z", "f"]
+    .flatMap((text) => [
+      { operation: { kind: "put", key: "x", value: text }, result: null },
+      { operation: { kind: "append", key: "x", value: "!" }, result: null },
+      { operation: { kind: "get", key: "x" }, result: `${text}!` },
+    ])
+    .map((one, at) => ({ ...one, client: `client ${at}`, invoked: 2 * at, returned: 2 * at + 3 }));
+  expect(checkLinearizable(history, models.keyValue()).verdict).toBe("linearizable");
+});

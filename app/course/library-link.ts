@@ -21,6 +21,8 @@ export function linkLibrary({ course, learner }: CourseFolders): void {
     const library = realpathSync(join(course, "lib"));
     const link = join(nodeModules, "distlab");
     if (resolvesTo(link, library) || isInstalledPackage(link)) return;
+    // Packages that are shared with another copy of the course keep that copy's library.
+    if (existsSync(link) && lstatSync(nodeModules).isSymbolicLink()) return;
     mkdirSync(nodeModules, { recursive: true });
     rmSync(link, { force: true });
     // Prefer the path through node_modules, which survives updates: the real path may differ for each version.

@@ -58,6 +58,16 @@ describe("the library's name in a learner's folder", () => {
     expect(found()).toContain("newer/distlab-course");
   });
 
+  test("is not changed by a second copy of the course that shares its packages", () => {
+    const first = courseAt("mine");
+    const second = courseAt("second");
+    for (const course of [first, second]) mkdirSync(join(course, ".distlab"));
+    linkLibrary({ course: first, learner: first });
+    symlinkSync(join(first, "node_modules"), join(second, "node_modules"), "junction");
+    linkLibrary({ course: second, learner: second });
+    expect(found()).toContain("mine");
+  });
+
   test("stays what the learner has installed under it", () => {
     const learner = join(top, "mine");
     file("mine/.distlab/progress.json", "{}");

@@ -122,13 +122,15 @@ test("of two equal items in a queue, the one whose enqueue returned first can le
   expect(checkLinearizable(history, models.queue()).verdict).toBe("linearizable");
 });
 
-test("appends are linearizable whatever the case and the accents of their texts", () => {
-  const history = ["a", "B", "é", "Z", "f"]
+test("the search accepts appends whatever the case and the accents of their texts", () => {
+  const history = ["a", "B", "é", "Z", "f", "a"]
     .flatMap((text) => [
       { operation: { kind: "put", key: "x", value: text }, result: null },
       { operation: { kind: "append", key: "x", value: "!" }, result: null },
       { operation: { kind: "get", key: "x" }, result: `${text}!` },
     ])
-    .map((one, at) => ({ ...one, client: `client ${at}`, invoked: 2 * at, returned: 2 * at + 3 }));
-  expect(checkLinearizable(history, models.keyValue()).verdict).toBe("linearizable");
+    .map((one, at) => ({ ...one, client: `client ${at}`, invoked: 2 * at, returned: 2 * at + 1 }));
+  // The fast path would find this order without the search's model.
+  const { model } = models.keyValue().prepare!(history);
+  expect(checkLinearizable(history, model).verdict).toBe("linearizable");
 });

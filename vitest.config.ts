@@ -26,7 +26,6 @@ const savedWork = [
   "site/reader/!(clipboard|offline)",
   "page/{edits,merge,restore}",
   "page/state/{drafts,exercise,tabs}",
-  "cli/import",
   "server/copies",
 ];
 

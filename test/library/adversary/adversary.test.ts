@@ -34,7 +34,7 @@ test(
   },
 );
 
-test("it ends calmly: every node is up, and no message is lost any more", () => {
+test("it ends calmly: every node is up, and no message is lost any more", { tags: "long" }, () => {
   for (const { states, trace } of runs()) {
     expect(Object.values(states)).not.toContain(null);
     const trouble = ["lose", "crash", "cut", "heal", "start", "pause", "resume", "duplicate"];

@@ -1,4 +1,5 @@
 /** Marking an answer, and a round as text. */
+// @module-tag long
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { figure } from "../../../lib/draw/figure";

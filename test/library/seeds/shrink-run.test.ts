@@ -107,7 +107,7 @@ describe("a property that fails", () => {
     expect(shrinkRun(storm(undefined, 1), { schedule, movesMax: 0 })).toBeUndefined();
   });
 
-  it("takes no more work than it is given", () => {
+  it("takes no more work than it is given", { tags: "long" }, () => {
     let steps = 0;
     const counter = always("counts", () => ++steps > 0);
     const { shrinking } = shrinkRun(runs()[0]!, { properties: [counter, oneLeader], movesMax: 300 })!;

@@ -1,4 +1,5 @@
 /** What the judge says about briefs that are not the course's own, compared with the requests of the same run. */
+// @module-tag long
 import { describe, expect, test } from "vitest";
 import { createRandom, judgeDesign, priceList, simulateService } from "distlab";
 import type { ServiceBrief, ServiceDesign, ServiceFault, ServiceHandler, ServiceParts, ServiceScene } from "distlab";
@@ -48,7 +49,7 @@ describe("a queue", () => {
     expect(sentence).toMatch(/^The worker was busy for (?:9\d|100)/);
   });
 
-  test("gets all the time that the brief allows, but a run ends even if the jobs never do", { tags: "long" }, () => {
+  test("gets all the time that the brief allows, but a run ends even if the jobs never do", () => {
     const fields = { requests: { upload: { perSecond: 10, writes: true, processMs: 3000 } }, maxBusy: 1 };
     expect(judge(design, { ...fields, storedWithinMs: 600_000 }).passed).toBe(true);
     const faults = [{ kind: "crash", what: "worker", atMs: 0 }] as const;
@@ -244,7 +245,7 @@ const claims: Record<string, (run: ReturnType<typeof observe>, ...words: string[
   },
 };
 
-test("the capacities and causes that it states agree with the runs of random briefs", { tags: "long" }, () => {
+test("the capacities and causes that it states agree with the runs of random briefs", () => {
   const tested = new Set<string>();
   for (let seed = 1; seed <= 120; seed++) {
     const given = randomCase(seed);

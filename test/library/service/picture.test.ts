@@ -1,4 +1,5 @@
 /** The picture of a service: its sentences agree with the run, its sample is fair, and a shown run can be repeated. */
+// @module-tag long
 import { readFileSync } from "node:fs";
 import { servicePlayer, simulateService } from "distlab";
 import type { ServiceDesign, ServiceResult, ServiceScene } from "distlab";
@@ -41,7 +42,7 @@ function marksOf(stage: Stage, atMs: number, glyph: string): readonly Point[] {
 }
 
 describe.each(Object.keys(serviceScenes) as Name[])("%s", (name) => {
-  test("has a few stops, which name no cause and give their second's share of answers", { tags: "long" }, () => {
+  test("has a few stops, which name no cause and give their second's share of answers", () => {
     const result = resultOf(name);
     const { stops } = storyOf({ result });
     expect(stops.length).toBeGreaterThan(1);
@@ -60,7 +61,7 @@ describe.each(Object.keys(serviceScenes) as Name[])("%s", (name) => {
     }
   });
 
-  test("names only events and counts that its run has", { tags: "long" }, () => {
+  test("names only events and counts that its run has", () => {
     expect(falseSentences(resultOf(name))).toEqual([]);
   });
 });
@@ -71,11 +72,11 @@ test.for([
   "At 6 s, a spike brings 3 times as many users",
   "The database gets 9 requests in this second (arrivals are random)",
   "The backlog is 7",
-])("the comparison notices a false sentence: %s", { tags: "long" }, (text) => {
+])("the comparison notices a false sentence: %s", (text) => {
   expect(falseSentences(resultOf("cache"), [{ second: 8, text }])).toEqual([text]);
 });
 
-test("a forecast of a job's wait holds when workers crash", { tags: "long" }, () => {
+test("a forecast of a job's wait holds when workers crash", () => {
   const [design, scene] = serviceScenes.queue;
   const faults = [1, 2, 3, 4, 5, 6].map((id) => ({ kind: "crash", what: `worker-${id}`, atMs: 7000 }) as const);
   const forecasts = forecastsOf({ ...design, parts: { ...design.parts, queue: {} } }, { ...scene, faults });
@@ -83,7 +84,7 @@ test("a forecast of a job's wait holds when workers crash", { tags: "long" }, ()
   expect(forecasts.filter(isWrongForecast)).toEqual([]);
 });
 
-test.for([356, 600, 830])("at %i px, jobs wait inside the queue, and users get a reply", { tags: "long" }, (width) => {
+test.for([356, 600, 830])("at %i px, jobs wait inside the queue, and users get a reply", (width) => {
   const stage = stageOf(sampleService(...serviceScenes.queue), width);
   const { area, machines } = stage.boxes.find(({ part }) => part === "queue")!;
   const jobs = marksOf(stage, 9000, "job");
@@ -93,7 +94,7 @@ test.for([356, 600, 830])("at %i px, jobs wait inside the queue, and users get a
   expect(markup(paintDiagram(stage, 5).above)).toContain("“received”");
 });
 
-test("requests end at a dead cache, and reach the database from their web server", { tags: "long" }, () => {
+test("requests end at a dead cache, and reach the database from their web server", () => {
   const stage = stageOf(sampleService(...serviceScenes.cache), 830);
   const { exit, onward } = stage.boxes.find(({ part }) => part === "cache")!;
   const behind = spanned({ x: exit.x, y: exit.y - 6 }, { x: onward.at(-1)!.x - 6, y: exit.y + 20 });
@@ -111,7 +112,7 @@ test("the chart has times", () => {
   expect(frameOf({ result: resultOf("calm") }, 3)).toMatch(/>0 s<.*>10 s<.*>20 s</);
 });
 
-test("the still picture shows an overload, and the work for users who have given up", { tags: "long" }, () => {
+test("the still picture shows an overload, and the work for users who have given up", () => {
   const player = servicePlayer(...serviceScenes.overload);
   const { stops, worst } = storyOf(player);
   expect(numberIn(player.toSvg(), />([\d,]+) waiting</)).toBe(player.result.machines[0]!.waiting[stops[worst]!.second]);
@@ -121,7 +122,7 @@ test("the still picture shows an overload, and the work for users who have given
 
 test.for([8, 40])(
   "with one dot for %i users, each server of a round robin gets its share",
-  { tags: "long" },
+
   (usersPerDot) => {
     const { result, sample } = sampleService(...serviceScenes.uncached, usersPerDot);
     const first = unpackDots(sample!).filter(({ look }) => look === "request");
@@ -133,12 +134,12 @@ test.for([8, 40])(
   },
 );
 
-test("the chart does not give away a later crash", { tags: "long" }, () => {
+test("the chart does not give away a later crash", () => {
   expect(frameOf({ result: resultOf("cache") }, 3)).not.toMatch(/crash|gave up/);
   expect(frameOf({ result: resultOf("cache") }, 10)).toMatch(/gave up.*crash/);
 });
 
-test("a queue limit is told as rejections, and a job's answer is explained at most once", { tags: "long" }, () => {
+test("a queue limit is told as rejections, and a job's answer is explained at most once", () => {
   const [design, scene] = serviceScenes.queue;
   const player = servicePlayer(
     design,
@@ -150,7 +151,7 @@ test("a queue limit is told as rejections, and a job's answer is explained at mo
   expect(player.toSvg()).toContain('data-dots="rejected"');
 });
 
-test("a hot key and stale reads are seen, and a replica that nobody reads is not named", { tags: "long" }, () => {
+test("a hot key and stale reads are seen, and a replica that nobody reads is not named", () => {
   const [{ parts, upload }] = serviceScenes.queue;
   const player = servicePlayer(
     { parts: { ...parts, db: { size: "small", replicas: 1 } }, upload },
@@ -163,7 +164,7 @@ test("a hot key and stale reads are seen, and a replica that nobody reads is not
   expect(String(player) + player.toSvg()).not.toContain("behind");
 });
 
-test("a change that only delays the overload is not shown as a success", { tags: "long" }, () => {
+test("a change that only delays the overload is not shown as a success", () => {
   const scene = { requests: { view: { perSecond: 260 } }, tries: 1, seconds: 12 };
   const player = servicePlayer({ parts: { machine: { size: "medium" } } }, scene, { before: shop });
   expect(String(player)).toMatch(/Now with a medium machine.*time out/);
@@ -198,7 +199,7 @@ test("outputs that release 0.4.0 stored are still drawn", () => {
   expect(frameOf(unpackModel(stored["both-confirm"]), 20)).toContain(">writes wait for a replica<");
 });
 
-test("with an earlier run, it shows what a new part fixes and what it brings", { tags: "long" }, () => {
+test("with an earlier run, it shows what a new part fixes and what it brings", () => {
   const player = servicePlayer(...serviceScenes.cache, { before: resultOf("uncached") });
   expect(String(player)).toMatch(
     /1\. (\(\d s\)) Before: .*\n2\. \1 Now with a small cache server\. The database is \d\d% busy.*\n3\. .*the cache server crashes/,
@@ -206,32 +207,28 @@ test("with an earlier run, it shows what a new part fixes and what it brings", {
   expect(String(player)).toContain("€220  a month, was €200");
 });
 
-test(
-  "a standby is told as replication, crash and failover, and loses the writes that were not copied",
-  { tags: "long" },
-  () => {
-    const scene: ServiceScene = {
-      requests: { order: { perSecond: 50, writes: true } },
-      tries: 1,
-      faults: [{ kind: "crash", what: "db", atMs: 4000 }],
-    };
-    const runWith = (replicas: number) =>
-      sampleService({ parts: { web: { size: "small" }, db: { size: "large", replicas } } }, scene);
-    const model = { ...runWith(1), before: runWith(0).result };
-    const lost = model.result.requests["order"]!.lostWrites;
-    expect(storyOf(model).stops.map(({ text }) => text)).toEqual([
-      expect.stringMatching(/^Before: .*down.*time out/),
-      expect.stringMatching(/^Now with a replica.*replicates it/),
-      expect.stringMatching(/the primary crashes/),
-      expect.stringContaining(`takes over as primary, and ${lost} acknowledged writes are lost`),
-      expect.stringMatching(/^Over the whole/),
-    ]);
-    expect(numberIn(frameOf(model, 3), /(\d+) writes not yet copied/)).toBe(lost);
-    expect(numberIn(frameOf(model, 9), /(\d+) acknowledged writes lost/)).toBe(lost);
-  },
-);
+test("a standby is told as replication, crash and failover, and loses the writes that were not copied", () => {
+  const scene: ServiceScene = {
+    requests: { order: { perSecond: 50, writes: true } },
+    tries: 1,
+    faults: [{ kind: "crash", what: "db", atMs: 4000 }],
+  };
+  const runWith = (replicas: number) =>
+    sampleService({ parts: { web: { size: "small" }, db: { size: "large", replicas } } }, scene);
+  const model = { ...runWith(1), before: runWith(0).result };
+  const lost = model.result.requests["order"]!.lostWrites;
+  expect(storyOf(model).stops.map(({ text }) => text)).toEqual([
+    expect.stringMatching(/^Before: .*down.*time out/),
+    expect.stringMatching(/^Now with a replica.*replicates it/),
+    expect.stringMatching(/the primary crashes/),
+    expect.stringContaining(`takes over as primary, and ${lost} acknowledged writes are lost`),
+    expect.stringMatching(/^Over the whole/),
+  ]);
+  expect(numberIn(frameOf(model, 3), /(\d+) writes not yet copied/)).toBe(lost);
+  expect(numberIn(frameOf(model, 9), /(\d+) acknowledged writes lost/)).toBe(lost);
+});
 
-test("two designs that differ only after a crash are each repeated with their own code", { tags: "long" }, () => {
+test("two designs that differ only after a crash are each repeated with their own code", () => {
   const parts = { ...shop.parts, cache: { size: "small" } } as const;
   const patient: ServiceDesign = {
     parts,
@@ -261,7 +258,7 @@ test.for([
   { requests: { view: { perSecond: 0 } } },
   { ...day, seconds: 1, faults: [{ kind: "crash", what: "machine", atMs: 0 }] },
   { requests: { view: { perSecond: 0.2 } }, seconds: 3600 },
-] satisfies ServiceScene[])("an extreme scene is drawn: %j", { tags: "long" }, (scene) => {
+] satisfies ServiceScene[])("an extreme scene is drawn: %j", (scene) => {
   const player = servicePlayer(shop, scene, { title: "<b>&", before: resultOf("overload") });
   expect(player.toSvg()).not.toMatch(/NaN|undefined|Infinity|<b>/);
   expect(player.toSvg().length).toBeLessThan(20_000);

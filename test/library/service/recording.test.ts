@@ -1,4 +1,5 @@
 /** A recording agrees with its run and changes nothing, and a change during a run leaves the past alone. */
+// @module-tag long
 import { expect, test } from "vitest";
 import type { ServiceHandler } from "distlab";
 import type { ServiceChange } from "../../../lib/service/run/changes";
@@ -8,7 +9,7 @@ import { machineOf, sum } from "./support";
 
 test.for(Object.entries(serviceScenes))(
   "the recording of %s agrees with an unrecorded run",
-  { tags: "long" },
+
   ([, [design, scene]]) => {
     const { result, users, writes } = recordService(design, scene);
     expect(result).toStrictEqual(simulateService(design, scene));

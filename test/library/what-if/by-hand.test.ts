@@ -1,4 +1,5 @@
 /** A run that is played by hand: what can come next, how the properties stand, and whether it can still go wrong. */
+// @module-tag long
 import { describe, expect, test } from "vitest";
 import { player } from "../../../lib/draw/player";
 import { always, sometimes } from "../../../lib/protocol";

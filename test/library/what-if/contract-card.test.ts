@@ -1,4 +1,5 @@
 /** `contractCard`, in which the reader switches off a protocol's assumptions and rules. */
+// @module-tag long
 import { contractCard, raftElection, signedMessages, twoPhaseCommit } from "distlab";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 

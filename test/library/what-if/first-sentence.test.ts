@@ -1,4 +1,5 @@
 /** The sentence and the picture with which a page answers a change say what went differently, and nothing else. */
+// @module-tag long
 import { describe, expect, test } from "vitest";
 import { player } from "../../../lib/draw/player";
 import type { PlayerOptions } from "../../../lib/draw/player";

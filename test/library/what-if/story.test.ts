@@ -1,4 +1,5 @@
 /** A narrated run under a reader's changes: it settles, skips only impossible faults, and survives a moved slider. */
+// @module-tag long
 import { crash, drop, pause, player, restart, sequential, service, simulate, tell, withChanges } from "distlab";
 import type { Fault, Narrator, Run, RunChange } from "distlab";
 import { expect, test } from "vitest";

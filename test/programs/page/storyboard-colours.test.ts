@@ -1,3 +1,4 @@
+/** The contrast of the servers' colours in the workbench, computed from the style sheets. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

@@ -78,7 +78,7 @@ describe("what is found within bounds is true of the whole", () => {
     expect(seen.size).toBe(9);
   });
 
-  test("for protocols whose timers may fire only so often", () => {
+  test("for protocols whose timers may fire only so often", { tags: "long" }, () => {
     const nodes = ["A", "B", "C"];
     const seen = new Set<string>();
     fc.assert(

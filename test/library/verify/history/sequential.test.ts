@@ -88,24 +88,28 @@ test("among many operations the wrong ones are found", { tags: "long" }, () => {
 });
 
 describe("compared with trying out every order", () => {
-  test("the verdict is the same on 4,000 random histories, and the order that it gives explains them", () => {
-    const counted = { held: 0, violated: 0, onlyWithoutTimes: 0 };
-    for (const { of, history } of fc.sample(drawnHistory(), { seed: 11, numRuns: 4_000 })) {
-      const { model, definition } = subjectOf(of);
-      const { verdict, linearization } = checkSequential(history, model);
-      const expected = bruteForce(history, definition, programOrder);
-      expect(verdict, JSON.stringify({ of, history })).toBe(expected ? "sequentially consistent" : "violation");
-      if (expected) counted.held++;
-      else counted.violated++;
-      if (linearization === undefined) continue;
-      // What one client did at one moment is only compared within a part where an order of the parts was enough.
-      const precedes: Precedes = model.partition ? strictly : programOrder;
-      expect(explains(history, definition, linearization, precedes), JSON.stringify({ of, history })).toBe(true);
-      if (bruteForce(history, definition) === undefined) counted.onlyWithoutTimes++;
-    }
-    expect(Math.min(counted.held, counted.violated)).toBeGreaterThan(1_000);
-    expect(counted.onlyWithoutTimes).toBeGreaterThan(200);
-  });
+  test(
+    "the verdict is the same on 4,000 random histories, and the order that it gives explains them",
+    { tags: "long" },
+    () => {
+      const counted = { held: 0, violated: 0, onlyWithoutTimes: 0 };
+      for (const { of, history } of fc.sample(drawnHistory(), { seed: 11, numRuns: 4_000 })) {
+        const { model, definition } = subjectOf(of);
+        const { verdict, linearization } = checkSequential(history, model);
+        const expected = bruteForce(history, definition, programOrder);
+        expect(verdict, JSON.stringify({ of, history })).toBe(expected ? "sequentially consistent" : "violation");
+        if (expected) counted.held++;
+        else counted.violated++;
+        if (linearization === undefined) continue;
+        // What one client did at one moment is only compared within a part where an order of the parts was enough.
+        const precedes: Precedes = model.partition ? strictly : programOrder;
+        expect(explains(history, definition, linearization, precedes), JSON.stringify({ of, history })).toBe(true);
+        if (bruteForce(history, definition) === undefined) counted.onlyWithoutTimes++;
+      }
+      expect(Math.min(counted.held, counted.violated)).toBeGreaterThan(1_000);
+      expect(counted.onlyWithoutTimes).toBeGreaterThan(200);
+    },
+  );
 
   test("whatever the others did, the wrong part is wrong, and none of it can be let go", { tags: "long" }, () => {
     let found = 0;

@@ -54,3 +54,18 @@ test("a seed draws the same times in a tab as in Node, to the last digit", async
     await kernel.shutdown();
   }
 });
+
+test("PostgreSQL in a tab keeps a prepared transaction across a restart", async () => {
+  const kernel = await openTab();
+  try {
+    const { outputs } = await kernel.execute(`import { openPostgres } from "distlab";
+const before = await openPostgres("/tmp/bank");
+for (const sql of ["begin", "create table account (id int)", "prepare transaction 'deposit'"]) await before!.query(sql);
+await before!.close();
+const after = await openPostgres("/tmp/bank");
+console.log("prepared:", (await after!.query("select gid from pg_prepared_xacts"))[0]!["gid"]);`);
+    expect(JSON.stringify(outputs)).toContain("prepared: deposit");
+  } finally {
+    await kernel.shutdown();
+  }
+});

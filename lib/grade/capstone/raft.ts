@@ -93,6 +93,7 @@ const chunkCache = new WeakMap<readonly Entry[], readonly LogEntry[]>();
 
 /** The log as a new array in the exercises' format. Every message needs it, so each chunk is converted only once. */
 function simpleLogOf({ chunks }: ChunkedLog<Entry>): LogEntry[] {
+  // Spread first, because V8 maps a frozen array slowly.
   const converted = [...chunks].map((chunk) => {
     if (!chunkCache.has(chunk)) chunkCache.set(chunk, [...chunk].map(toLogEntry));
     return chunkCache.get(chunk)!;

@@ -39,7 +39,7 @@ export function repeatsOf(
   const keyOf = (step: RunStep): string => `${step.node} ${isFromServer(step) ? step.from : ""} ${signatureOf(step)}`;
   const relevanceOf = ({ node, from = "" }: RunStep): number =>
     Number(nodes.includes(node)) + Number(nodes.includes(from));
-  // Like steps are shown once, unless two nodes do the same to each other.
+  // Steps of the same shape are shown once, unless two nodes do the same to each other.
   const topicOf = (step: RunStep): string =>
     nodes.length === 2 && relevanceOf(step) === 2 ? keyOf(step) : signatureOf(step);
   const repeats = groupSteps(steps.filter(isServerStep), keyOf, [lastProgress ?? 0, steps.at(-1)?.number ?? 0])
@@ -120,7 +120,7 @@ function silenceNotes({ sentIn, sent, before, after, effects }: RunStep): readon
 /** A long state is cut off at its end, so its short fields go first. */
 function withShortFieldsFirst(state: Data): Data {
   if (typeof state !== "object" || state === null || Array.isArray(state)) return state;
-  const isLong = ([, value]: readonly [string, Data]): number => Number(JSON.stringify(value).length > 40);
+  const isLong = ([, value]: readonly [string, Data]): number => Number(JSON.stringify(value ?? null).length > 40);
   return Object.fromEntries(Object.entries(state).toSorted((field, other) => isLong(field) - isLong(other)));
 }
 

@@ -78,6 +78,7 @@ function abridged(storyboard: Storyboard): Storyboard | undefined {
   const leastFirst = frames.toSorted((one, other) => (other.rank ?? 0) - (one.rank ?? 0));
   const long = leastFirst.slice(0, -fullFrames).find(({ isShort }) => !isShort);
   if (long) return { ...storyboard, frames: frames.map((frame) => (frame === long ? shortenFrame(frame) : frame)) };
+  // A shortened repeating step keeps its message's fields, which show why it is refused.
   if (frames.length <= fullFrames && ending?.repeats.some(({ isShort }) => !isShort))
     return {
       ...storyboard,

@@ -31,7 +31,7 @@ export const steps = {
   // Instruments the protocols with counters that record which lines run.
   protocols: step("count-protocols.mjs", "countProtocols", {
     after: ["library"],
-    inputs: ["lib/protocols", "lib/dist/lines"],
+    inputs: ["lib/protocols", "lib/dist/line-coverage"],
   }),
   app: step("build-app.mjs", "buildApp", { inputs: ["package.json", "lib/package.json"] }),
   updater: step("build-app.mjs", "buildUpdater"),
@@ -46,7 +46,7 @@ export const steps = {
       "app/page/index.html",
       "app/site/browsers.json",
       "app/dist/protocol-files.json",
-      "lib/dist/lines/names.js",
+      "lib/dist/line-coverage/names.js",
     ],
   }),
   prerender: step("build-page.mjs", "buildPrerender", { inputs: pageConfigFiles }),

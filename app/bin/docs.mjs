@@ -29,7 +29,7 @@ const subjects = {
   ],
   "Protocols with a mistake": ["protocols/broken/"],
   "Real processes": ["real/"],
-  Labs: ["labs/", "briefs/"],
+  Labs: ["labs/", "design-judge/"],
   "Exercises and grading": ["grade/", "exercise-types/", "problems/"],
   "Only for earlier releases": [
     "aliases/",

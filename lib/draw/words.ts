@@ -3,9 +3,9 @@ import type { Data } from "../model/data";
 import type { NodeView } from "../protocol";
 import { kindOf } from "../step/types";
 import { plural } from "../text/plural";
-import { formatValue, isFields } from "../trace/brief";
-import type { ValueStyle } from "../trace/brief";
-import type { Fields } from "../trace/brief";
+import { formatValue, isFields } from "../trace/format-value";
+import type { ValueStyle } from "../trace/format-value";
+import type { Fields } from "../trace/format-value";
 
 /** Rounds to `digits`, or to as many more as keep the value apart from `limits`. The 16th digit is rounding error. */
 export function roundApart(value: number, digits: number, limits: readonly number[]): number {

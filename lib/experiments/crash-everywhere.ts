@@ -5,7 +5,7 @@ import { verdict } from "../draw/verdict";
 import { formatCompactData, list } from "../draw/words";
 import { frozenCopy, sameData } from "../model/data";
 import type { Nodes, StatesOf } from "../model/node-states";
-import { remarksOnPass } from "../options/empty-pass";
+import { remarksOnPass } from "../options/vacuity";
 import { checkOneOf, checkTime } from "../options/errors";
 import { remarkLine, remarksOfBoth } from "../options/remarks";
 import { option, readOptions, unchecked } from "../options/table";

@@ -4,7 +4,7 @@ import { textual } from "../draw/drawing";
 import { count, formatCompactData, list } from "../draw/words";
 import { canonical, frozenCopy } from "../model/data";
 import type { Nodes } from "../model/node-states";
-import { remarksOnPass } from "../options/empty-pass";
+import { remarksOnPass } from "../options/vacuity";
 import { option, readOptions } from "../options/table";
 import type { OptionsOf } from "../options/table";
 import { checkFaultBounds } from "../options/fault-bounds";

@@ -2,7 +2,7 @@
  * Checks one answer: compiles it, has the judge (a separate process or worker) run the exercise's checks, and adds up
  * the points. The compiler and the judge are passed in and no Node API is used, so this file also runs in a browser.
  */
-import type { CodeFile } from "../lines/model";
+import type { CodeFile } from "../line-coverage/model";
 import { realMs } from "../step/real-clock";
 import type { AnswerCompileResult } from "./compiler/program";
 import { isSameCode, stubSlip, typeSlip, unwrittenFunctions } from "./debug/source-slips";
@@ -65,7 +65,7 @@ export interface TypeFault {
   readonly message: string;
 }
 
-/** The platform's compiler and judge: in Node a thread and a process (parts.ts), in a browser two workers. */
+/** The platform's compiler and judge: in Node a thread and a process (platform.ts), in a browser two workers. */
 export interface CheckParts {
   /** Compiles an answer into a script that counts its own steps. */
   compile(answer: BundleOptions): Promise<AnswerCompileResult>;

@@ -4,7 +4,7 @@ import { checkAnswer, defaultLimits } from "./check-answer";
 import type { CheckAnswerOptions, TypeFault } from "./check-answer";
 import { checksOf, exerciseFiles, exerciseOf } from "./loader";
 import { textOf } from "./modules";
-import { graderParts } from "./parts";
+import { graderParts } from "./platform";
 import type { ExerciseResult } from "./result";
 
 /** Options of `checkFile`. */

@@ -1,6 +1,6 @@
 /** `check` and `hint`, which notebook cells call to check an exercise and to show its hints. */
 import { textual } from "../draw/drawing";
-import { modelOfVerdict } from "../briefs/picture";
+import { modelOfVerdict } from "../design-judge/picture";
 import { show } from "../draw/show";
 import type { AnswerTo, ExerciseId } from "../exercise-types";
 import { servicePicture } from "../service/picture/still";

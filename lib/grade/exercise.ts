@@ -2,7 +2,7 @@
  * The definition of an exercise, for authors and for the grader. A file `test/exercises/NN-slug/<name>.checks.ts`
  * exports one by default: `export default grading.exercise({ … })`.
  */
-import type { SceneVerdict } from "../briefs/verdict";
+import type { SceneVerdict } from "../design-judge/verdict";
 import type { LabEvidence, StepVerdict } from "../labs/evidence";
 import type { StagePart } from "../labs/judge/parts";
 import type { Data } from "../model/data";

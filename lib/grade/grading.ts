@@ -54,7 +54,7 @@ export { withStories } from "./harm/as-check";
 export { findHarm } from "./harm/find";
 export type { HarmOptions, StoryCall } from "./harm/options";
 export { raftHandlersFrom } from "./harm/raft-handlers";
-export type { MessageFilter, Story, StoryScript } from "./harm/story";
+export type { MessageFilter, Story, StoryScript } from "./harm/scripted-run";
 export type { Notation } from "./feedback/notation";
 export type { TiedHint } from "./hints";
 export type { Harm } from "./result";

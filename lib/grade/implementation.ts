@@ -8,7 +8,7 @@ import type { FailedAnswer } from "./debug/diagnosis";
 import { withDiagnosis } from "./hints";
 import { TakesTooLong } from "./realm/realm";
 import { withLimits } from "./realm/limited-checks";
-import { graderParts } from "./parts";
+import { graderParts } from "./platform";
 import type { ExerciseResult } from "./result";
 import { runChecks } from "./checks/run-checks";
 import type { Failure, RunOptions } from "./checks/run-checks";

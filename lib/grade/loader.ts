@@ -3,7 +3,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { Exercise } from "./exercise";
 import { runModule } from "./modules";
-import { graderParts } from "./parts";
+import { graderParts } from "./platform";
 import type { ChecksModule } from "./processes/messages";
 
 /** The paths of an exercise's files. */

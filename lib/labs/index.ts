@@ -5,6 +5,6 @@
 export * from "./challenges";
 export type * from "./evidence";
 export type { LabRun, LabVerdict, StoredFailure } from "./judge/report";
-export type * from "./scene";
+export type * from "./definition";
 export * from "./store";
-export type { LabNote, LabStep, LabStory } from "./story/story";
+export type { LabNote, LabStep, LabStory } from "./storyboard/annotations";

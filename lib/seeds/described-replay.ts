@@ -5,7 +5,7 @@
 import { ownField } from "../model/data";
 import type { Data, NodeId, NodeView } from "../protocol";
 import { kindOf } from "../step";
-import { briefData, briefMessage, dataText } from "../trace/brief";
+import { briefData, briefMessage, dataText } from "../trace/format-value";
 import { differences, truncateChanges, viewChanges } from "../trace/diff";
 import { ownFields } from "../model/own-fields";
 import { viewOf } from "../trace/replay";

@@ -5,7 +5,7 @@
 import { drop, duplicate, OptionError, simulate } from "../sim";
 import type { Fault, PlannedOptions, Run, SimulateOptions } from "../sim";
 import type { TraceEvent } from "../trace/trace";
-import { minimiseFailing } from "../verify/fewest";
+import { minimiseFailing } from "../verify/delta-debugging";
 
 /** A schedule with more faults is not shrunk, because every attempt is a whole simulation. */
 const maxFaults = 400;

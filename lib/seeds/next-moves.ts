@@ -1,5 +1,5 @@
 /** Lists the moves that a reader can choose next in a replayed schedule, and why some deliveries are impossible. */
-import { messageText } from "../trace/brief";
+import { messageText } from "../trace/format-value";
 import { rejectionReasonOf } from "./refusal";
 import type { Move, NextMove } from "./schedule";
 import type { ScheduleReplayer } from "./replayer";

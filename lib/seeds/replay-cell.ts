@@ -1,7 +1,7 @@
 /** Replays a schedule, and generates the notebook cell that replays it. */
 import type { Run, SimulateOptions } from "../sim";
 import type { Traced } from "../trace/replay";
-import { codeStyle, formatValue } from "../trace/brief";
+import { codeStyle, formatValue } from "../trace/format-value";
 import { deadlockOf } from "./deadlock/deadlock";
 import { declaredBoundsOf } from "./deadlock/declared-bounds";
 import { participantsOf, safetyOf } from "./options";

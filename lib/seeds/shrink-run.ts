@@ -14,7 +14,7 @@ import type { Participants, ReplayFailure } from "./participants";
 import { prefixOf } from "./prefix";
 import type { Move, Schedule } from "./schedule";
 import { failsInTime } from "./shrink/in-time";
-import { Referee, ShrinkBudget } from "./shrink/referee";
+import { Referee, ShrinkBudget } from "./shrink/oracle";
 import { defaultMovesMax, mayOmitSteps, Reduction } from "./shrink/strategy";
 import { reproduceFailure } from "./shrink/trial";
 import type { FailingSchedule } from "./shrink/trial";

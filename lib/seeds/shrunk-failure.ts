@@ -10,7 +10,7 @@ import type { Shrinking } from "./report";
 import type { Schedule } from "./schedule";
 import { bootCrashLines } from "./shrunk-run";
 import type { ScheduledRun } from "./shrunk-run";
-import type { Calm } from "./stalls/calm";
+import type { Calm } from "./stalls/fault-free-suffix";
 import { numberedLines, wrapReportText } from "./described-replay";
 
 /**

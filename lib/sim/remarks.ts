@@ -1,6 +1,6 @@
 /** Warnings that a finished run may prove less than it seems to. */
-import { remarksOnPass } from "../options/empty-pass";
-import type { CheckCoverage } from "../options/empty-pass";
+import { remarksOnPass } from "../options/vacuity";
+import type { CheckCoverage } from "../options/vacuity";
 import { remarksOnProperties, remarksOnProtocols } from "../options/remarks";
 import type { CheckedOptions } from "./options";
 import type { Run } from "./run";

@@ -1,7 +1,7 @@
 /** `sweep`: one measurement over many seeds and settings, as rows for a chart. */
 import type { Data } from "../protocol";
 import { checkCount, checkList, OptionError } from "../options/errors";
-import { withDeterminismChecks } from "../step/machine";
+import { withDeterminismChecks } from "../step/nondeterminism";
 import { StatusLine } from "../text/status-line";
 
 /** The parameter grid of a sweep. `seeds` is a list of seeds, or a count starting from seed 1. Default: seed 1. */

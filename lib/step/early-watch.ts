@@ -3,6 +3,6 @@
  * are detected even through an alias such as `const { random } = Math`. `distlab/core` does not load this file, because
  * it is embedded in other people's programs, whose globals it should not change permanently.
  */
-import { wrapBuiltInsPermanently } from "./machine";
+import { wrapBuiltInsPermanently } from "./nondeterminism";
 
 wrapBuiltInsPermanently();

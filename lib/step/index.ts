@@ -9,7 +9,7 @@ import type { AnyProtocol, NodeId } from "../protocol";
 import { Recorder } from "./recorder";
 import type { Effect, Environment, Input } from "./types";
 
-export { runningHandler } from "./machine";
+export { runningHandler } from "./nondeterminism";
 export { Recorder } from "./recorder";
 export { HandlerError, handlerName, kindOf, Refusal } from "./types";
 export type { Effect, EffectSink, Environment, Input } from "./types";

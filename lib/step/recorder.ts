@@ -6,7 +6,7 @@ import type { Data } from "../model/data";
 import { checkPlain, frozenCopy, PlainDataError, thawedCopy } from "../model/data";
 import type { AnyProtocol, Millis, NodeId, Out } from "../protocol";
 import { currentStep } from "./current-out";
-import { handlerMonitor } from "./machine";
+import { handlerMonitor } from "./nondeterminism";
 import { isDiscardedData, returnedStateProblem, asyncHandlerProblem } from "./returned";
 import { HandlerError, handlerName, Misstep, Refusal } from "./types";
 import type { Effect, EffectSink, Environment, Input } from "./types";

@@ -1,7 +1,7 @@
 /** The states just before and just after the event that caused a run's violation. */
 import { ownField, sameData } from "../model/data";
 import type { Data, NodeId } from "../protocol";
-import { dataText } from "./brief";
+import { dataText } from "./format-value";
 import { eventText } from "./text";
 import { snapshots, viewOf } from "./replay";
 import type { Traced } from "./replay";

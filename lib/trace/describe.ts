@@ -5,7 +5,7 @@
 import { sameData } from "../model/data";
 import type { Data } from "../protocol";
 import { ownFields } from "../model/own-fields";
-import { dataText, messageText } from "./brief";
+import { dataText, messageText } from "./format-value";
 import type { TraceEvent } from "./trace";
 
 /** A move's description: its event, and the effects of the handler. */

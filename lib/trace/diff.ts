@@ -1,8 +1,8 @@
 /** Describes in words how a value changed, such as a node's state in one step. */
 import { sameData } from "../model/data";
 import type { Data, NodeView } from "../protocol";
-import { briefData, isFields, isList } from "./brief";
-import type { Fields } from "./brief";
+import { briefData, isFields, isList } from "./format-value";
+import type { Fields } from "./format-value";
 
 /** The maximum width of a value in a diff, in characters. */
 const maxValueWidth = 140;

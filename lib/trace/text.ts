@@ -10,7 +10,7 @@
 import { readOptions, unchecked } from "../options/table";
 import type { TableFor } from "../options/table";
 import type { Data } from "../protocol";
-import { dataText, messageText } from "./brief";
+import { dataText, messageText } from "./format-value";
 import type { Trace, TraceEvent } from "./trace";
 
 /** The options of `traceText`. */

@@ -3,8 +3,8 @@ import type { ShownRun } from "../draw/player/recent";
 import type { Traced } from "../trace/replay";
 import type { RunChange } from "./intervention";
 import { momentAt, timeAfter } from "./moment";
-import { changeStory } from "./story";
-import type { ChangedStory } from "./story";
+import { changeStory } from "./narrated-run";
+import type { ChangedStory } from "./narrated-run";
 
 /** A run's messages, each with a key for its link and its kind. */
 function sendsOf({ trace }: Traced): readonly { id: number; event: number; key: string }[] {

@@ -1,11 +1,11 @@
 /** The what-if requests that a page sends to the kernel about a displayed run, and the responses, as plain data. */
 import type { StepMatches } from "../draw/player/find";
 import type { FutureVerdict, PlayerModel } from "../draw/player/model";
-import type { CodeFile, RunLines } from "../lines/model";
+import type { CodeFile, RunLines } from "../line-coverage/model";
 import type { Millis, NodeId } from "../protocol";
 import type { NextMove } from "../seeds/schedule";
 import type { SampledRun } from "../service/picture/sample";
-import type { ServiceFault } from "../service/scene";
+import type { ServiceFault } from "../service/scenario";
 import type { Continuation, GuardRemoval, HandMove, Intervention, RunChange } from "./intervention";
 
 /**

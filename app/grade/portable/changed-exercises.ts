@@ -70,7 +70,9 @@ export async function changedExercises(root: string, handout: string): Promise<r
   const haveLabsChanged = (await listFilesBelow(root, "lib/labs")).some(differs);
   const isLab = (id: string): boolean =>
     /\bstages\b|\brepairExercise\b|\bgrading\.challenge\(/.test(textAt(root, `test/exercises/${id}.checks.ts`) ?? "");
-  const modelFiles = await Promise.all(["lib/service", "lib/briefs"].map((folder) => listFilesBelow(root, folder)));
+  const modelFiles = await Promise.all(
+    ["lib/service", "lib/design-judge"].map((folder) => listFilesBelow(root, folder)),
+  );
   const hasModelChanged = modelFiles.flat().some((path) => !/picture|player/.test(path) && differs(path));
   const hasJudgeChanged = (id: string): boolean =>
     textAt(root, `test/exercises/${id}.checks.ts`)?.includes("grading.design(")

@@ -2,7 +2,7 @@
 
 declare module "built:protocol-files" {
   /** The protocols' source files, by the key with which their instrumented code reports executed lines. */
-  const files: { readonly [key: string]: import("../../../lib/lines/model").CodeFile };
+  const files: { readonly [key: string]: import("../../../lib/line-coverage/model").CodeFile };
   export default files;
 }
 

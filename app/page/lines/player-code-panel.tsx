@@ -3,7 +3,7 @@ import files from "built:protocol-files";
 import type { ReadonlySignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useCallback, useLayoutEffect, useState } from "preact/hooks";
-import type { RunLines, StepLines } from "../../../lib/lines/model";
+import type { RunLines, StepLines } from "../../../lib/line-coverage/model";
 import type { WhatIfAnswer } from "../../../lib/what-if/messages";
 import type { PagePlayer } from "../player/page-player";
 import type { WhatIf } from "../state/running/what-if";

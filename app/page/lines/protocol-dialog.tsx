@@ -2,9 +2,9 @@
 import library from "built:protocol-files";
 import { render, type JSX } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import type { CodeFile, RunLines } from "../../../lib/lines/model";
-import { filesUsedBy } from "../../../lib/lines/names";
-import { momentsOf } from "../../../lib/lines/reading";
+import type { CodeFile, RunLines } from "../../../lib/line-coverage/model";
+import { filesUsedBy } from "../../../lib/line-coverage/names";
+import { momentsOf } from "../../../lib/line-coverage/reading";
 import { CodeFileView, moveLineFocus, outcomesOf, type CodeViewProperties } from "./code-lines";
 import type { SelectedLine } from "./panel";
 

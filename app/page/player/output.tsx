@@ -7,7 +7,7 @@ import { useSignal } from "@preact/signals";
 import type { ComponentChildren, JSX, RefObject } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { PlayerModel } from "../../../lib/draw/player/model";
-import type { RunLines } from "../../../lib/lines/model";
+import type { RunLines } from "../../../lib/line-coverage/model";
 import { announce } from "../announcer";
 import { whenIdleAfterRun } from "../lazy-render";
 import { useNearViewport } from "../output/use-near-viewport";

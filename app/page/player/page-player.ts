@@ -25,7 +25,7 @@ import { PlayerShell } from "./shell";
 import { locateMarkedEvents, sliderFractionOf, sliderValue, type MarkedEvent } from "./slider-positions";
 import { StepFigure } from "./step-figure";
 import { isPresenting, onStopKey } from "./stop-buttons";
-import { Story } from "./story";
+import { Story } from "./narration";
 import { hitTest, type TargetHit } from "./hit-testing";
 
 export { PlayerContextMenu } from "./context-menu";

@@ -6,7 +6,7 @@ import { paintChart, secondAt } from "../../../lib/service/picture/chart";
 import { paintDiagram } from "../../../lib/service/picture/diagram";
 import { paintDots } from "../../../lib/service/picture/dots";
 import { paintLegend } from "../../../lib/service/picture/legend";
-import { stageOf, type Stage } from "../../../lib/service/picture/stage";
+import { stageOf, type Stage } from "../../../lib/service/picture/animation";
 import { MovingDots } from "./moving-dots";
 import type { Rerun, ServiceSession } from "./session";
 

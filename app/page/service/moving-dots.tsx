@@ -3,7 +3,7 @@ import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { colourValue, drawnColours } from "../../../lib/draw/theme";
 import { allGlyphs, marksAt, paintGlyphs, type Glyph } from "../../../lib/service/picture/dots";
-import type { Stage } from "../../../lib/service/picture/stage";
+import type { Stage } from "../../../lib/service/picture/animation";
 import type { Clock } from "./clock";
 
 /** Every mark fits within this distance of its centre. */

@@ -4,8 +4,8 @@ import { figuresOf, headlineOf } from "../../../lib/service/picture/headline";
 import type { ServiceModel } from "../../../lib/service/picture/model";
 import { sentenceAt, storyOf, type ServiceStop } from "../../../lib/service/picture/stops";
 import type { SampledRun } from "../../../lib/service/picture/sample";
-import { secondUpTo } from "../../../lib/service/picture/stage";
-import type { ServiceFault } from "../../../lib/service/scene";
+import { secondUpTo } from "../../../lib/service/picture/animation";
+import type { ServiceFault } from "../../../lib/service/scenario";
 import type { WhatIfAnswer } from "../../../lib/what-if/messages";
 
 import { Clock, leadInMs } from "./clock";

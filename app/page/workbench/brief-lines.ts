@@ -1,5 +1,5 @@
 /** The notes beside a design's lines: what each part costs, and how many calls each line makes in one second. */
-import type { SceneVerdict } from "../../../lib/briefs/verdict";
+import type { SceneVerdict } from "../../../lib/design-judge/verdict";
 import { costsOf } from "../../../lib/service/parts";
 import { amount } from "../../../lib/service/picture/words";
 import type { HighlightedStep, LineMark } from "./step";

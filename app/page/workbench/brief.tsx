@@ -1,8 +1,8 @@
 /** The workbench's parts for a design: a scene's targets and picture, another design that passes, and the price list. */
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { modelOfVerdict } from "../../../lib/briefs/picture";
-import type { SceneVerdict } from "../../../lib/briefs/verdict";
+import { modelOfVerdict } from "../../../lib/design-judge/picture";
+import type { SceneVerdict } from "../../../lib/design-judge/verdict";
 import { priceList } from "../../../lib/service/parts";
 import { amount, many } from "../../../lib/service/picture/words";
 import { InlineMarkdown } from "../output/inline-markdown";

@@ -7,7 +7,7 @@ import type { ShownField, ShownNode } from "../player/playback";
 import { statesAt } from "../player/playback";
 import type { Arrow } from "../space/layout";
 import { count, splitCamelCase } from "../words";
-import type { Flight, Pair, Scene } from "./scene";
+import type { Flight, Pair, Scene } from "./model";
 
 /** A player model that has the machines view's data, which older saved models lack. */
 export type MachinesModel = PlayerModel & { readonly machines: Scene };

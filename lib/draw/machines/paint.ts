@@ -7,14 +7,14 @@ import type { Shape } from "../element";
 import { element, formatCoordinate } from "../element";
 import { truncateToWidth, textWidth } from "../measure";
 import type { ShownField } from "../player/playback";
-import { weightOf } from "../space/story";
+import { weightOf } from "../space/items";
 import type { Colour } from "../theme";
 import { filled, nodeColour, stroked } from "../theme";
 import { splitCamelCase } from "../words";
 import type { Link, Machine, Point, Stack } from "./moment";
 import type { Box, MachinesLayout, Spot } from "./places";
 import { pointBetweenBoxes, boxPartHeights } from "./places";
-import { maxLabelledItems } from "./scene";
+import { maxLabelledItems } from "./model";
 
 export const linePath = (from: Spot, to: Spot): string =>
   `M${formatCoordinate(from.x)} ${formatCoordinate(from.y)}L${formatCoordinate(to.x)} ${formatCoordinate(to.y)}`;

@@ -3,7 +3,7 @@
  * rows or columns, and peers in a ring. With less space, each box shows less detail. Pure.
  */
 import type { MachinesModel } from "./moment";
-import type { Scene } from "./scene";
+import type { Scene } from "./model";
 
 /** A point, in pixels. */
 export interface Spot {

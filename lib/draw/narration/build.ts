@@ -2,13 +2,13 @@
 import { ownField } from "../../model/data";
 import { OptionError } from "../../options/errors";
 import type { Traced } from "../../trace/replay";
-import type { Pair, Scene } from "../machines/scene";
+import type { Pair, Scene } from "../machines/model";
 import { modelOf } from "../player/build";
 import type { PlayerModel } from "../player/model";
 import type { PlayerOptions } from "../player/options";
 import { statesAt } from "../player/playback";
-import type { Plan } from "../space/plan";
-import { drawnCopies } from "../space/plan";
+import type { Plan } from "../space/coordinates";
+import { drawnCopies } from "../space/coordinates";
 import { splitCamelCase } from "../words";
 import type { LogChange, NarrationModel, Stop } from "./model";
 import { splitAtNames } from "./model";

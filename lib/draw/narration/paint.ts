@@ -12,7 +12,7 @@ import { linePath, overlap, paintCross } from "../machines/paint";
 import type { Box, Spot } from "../machines/places";
 import { pointBetweenBoxes } from "../machines/places";
 import { textWidth, truncateToWidth } from "../measure";
-import { weightOf } from "../space/story";
+import { weightOf } from "../space/items";
 import type { Colour } from "../theme";
 import { filled, stroked } from "../theme";
 import type { NarratedModel } from "./facts";

@@ -6,7 +6,7 @@ import { linksAt, machinesAt } from "../machines/moment";
 import { paintCross } from "../machines/paint";
 import type { MachinesSnapshot } from "../machines/still";
 import { textWidth, truncateToWidth, wrapped } from "../measure";
-import { weightOf } from "../space/story";
+import { weightOf } from "../space/items";
 import { drawnColours, filled, stroked } from "../theme";
 import { timeText } from "../words";
 import type { NarratedModel } from "./facts";

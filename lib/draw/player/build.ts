@@ -5,13 +5,13 @@
 import type { Data, NodeId, NodeView } from "../../protocol";
 import type { Traced } from "../../trace/replay";
 import type { TraceEvent } from "../../trace/trace";
-import { sceneOf } from "../machines/scene";
+import { sceneOf } from "../machines/model";
 import type { Layout } from "../space/layout";
-import type { Plan } from "../space/plan";
-import { layoutOf, scaledHeights } from "../space/plan";
+import type { Plan } from "../space/coordinates";
+import { layoutOf, scaledHeights } from "../space/coordinates";
 import type { Change } from "../space/changes";
 import { changesByEvent } from "../space/changes";
-import { storyOf } from "../space/story";
+import { storyOf } from "../space/items";
 import { operation as formatOperation, formatCompactData } from "../words";
 import { effectText, headlineOf, isEffect } from "./log";
 import type { SearchableSteps } from "./find";

@@ -2,7 +2,7 @@
  * The player's model: a run's steps with their state changes, and the diagram's layout. Plain JSON, and all that the
  * view needs; `version` grows when an older view could not show it.
  */
-import type { Scene } from "../machines/scene";
+import type { Scene } from "../machines/model";
 import type { NarrationModel } from "../narration/model";
 import type { Layout } from "../space/layout";
 

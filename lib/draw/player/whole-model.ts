@@ -1,10 +1,10 @@
 /** From a run and a player's options to its model. Unlike `draw/player.ts`, this needs nothing of Node. */
 import type { Traced } from "../../trace/replay";
 import { planOf } from "../space-time";
-import type { Plan } from "../space/plan";
-import { layoutOf } from "../space/plan";
+import type { Plan } from "../space/coordinates";
+import { layoutOf } from "../space/coordinates";
 import { isNarrated, narratedModelOf } from "../narration/build";
-import { withFigures } from "./meaning";
+import { withFigures } from "./annotations";
 import type { PlayerModel } from "./model";
 import type { PlayerOptions } from "./options";
 

@@ -6,7 +6,7 @@ import type { Box, Segment, LabelRequest, Place } from "./labels";
 import { placeLabels, touches } from "./labels";
 import type { Arrow, Label, Line, PlacedBar, PlacedMark, PlacedWall } from "./layout";
 import { headHeight } from "./layout";
-import type { Mark, Message } from "./story";
+import type { Mark, Message } from "./items";
 import type { ScaledPlan } from "./shown";
 
 /** The diagram's positioned shapes, which labels describe and must avoid. */

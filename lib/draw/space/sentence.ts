@@ -1,6 +1,6 @@
 /** The title and alt text of a space-time diagram. */
 import { count, list } from "../words";
-import type { Mark, Story } from "./story";
+import type { Mark, Story } from "./items";
 import type { Plan } from "./shown";
 
 const maxDescribedEvents = 12;

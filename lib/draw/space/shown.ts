@@ -5,7 +5,7 @@
 import type { NodeId } from "../../protocol";
 import type { Lane, PlacedWall } from "./layout";
 import type { Scale } from "./scale";
-import type { Message, Story } from "./story";
+import type { Message, Story } from "./items";
 
 /** Validated options with all defaults filled in. */
 export interface Plan {

@@ -5,9 +5,9 @@
  */
 import { padEnd, padStart } from "../measure";
 import { operation as formatOperation, formatCompactData, list, number, formatKindAndFields, timeText } from "../words";
-import type { Plan } from "./plan";
+import type { Plan } from "./coordinates";
 import { describe } from "./sentence";
-import type { Copy, Mark, Message, Story, Weight } from "./story";
+import type { Copy, Mark, Message, Story, Weight } from "./items";
 
 interface TextLine {
   readonly at: number;

@@ -7,7 +7,7 @@ import type { Data, NodeId } from "../../protocol";
 import type { Traced } from "../../trace/replay";
 import { formatCompactData, list, formatKindAndFields, splitCamelCase } from "../words";
 import { changes } from "./changes";
-import type { Mark, Story } from "./story";
+import type { Mark, Story } from "./items";
 
 type Fields = { readonly [field: string]: Data };
 

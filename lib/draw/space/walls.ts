@@ -5,7 +5,7 @@
 import type { NodeId } from "../../protocol";
 import { count, timeText } from "../words";
 import type { PlacedWall } from "./layout";
-import type { Story, Wall } from "./story";
+import type { Story, Wall } from "./items";
 import type { ScaledPlan } from "./shown";
 
 type BlockedDirections = PlacedWall["ways"];

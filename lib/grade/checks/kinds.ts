@@ -11,7 +11,7 @@ import { simulate as simulateRun } from "../../sim";
 import type { Run, SimulateOptions } from "../../sim";
 import type { Traced } from "../../trace/replay";
 import { traceText } from "../../trace/text";
-import { OutOfMemory, withoutExplanations } from "../../verify/counted";
+import { OutOfMemory, withoutExplanations } from "../../verify/deterministic-limits";
 import { explore } from "../../verify/explore";
 import { counted } from "../../verify/explore/limits";
 import type { Counterexample, Exploration, ExploreOptions } from "../../verify/explore";

@@ -3,7 +3,7 @@ import { playerModel } from "../../draw/player";
 import { playerMimeType } from "../../draw/player/model";
 import { spaceTime } from "../../draw/space-time";
 import type { Data } from "../../model/data";
-import { countedOnly, OutOfMemory } from "../../verify/counted";
+import { countedOnly, OutOfMemory } from "../../verify/deterministic-limits";
 import type { Answer } from "../realm/answer";
 import { AnswerError } from "../realm/answer";
 import { CallLog, withCallLog } from "../feedback/call-log";

@@ -7,7 +7,7 @@ import { always } from "../../protocol";
 import { playSchedule } from "../../seeds";
 import type { Move, ScheduledRun } from "../../seeds";
 import type { SimulateOptions } from "../../sim";
-import { dataText as shortText } from "../../trace/brief";
+import { dataText as shortText } from "../../trace/format-value";
 import type { Answer } from "../realm/answer";
 import { example, expectTrue, toFailingRun } from "./kinds";
 import type { CheckOptions } from "./kinds";

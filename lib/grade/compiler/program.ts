@@ -2,7 +2,7 @@
  * The types of a compiled answer. The library's entry points reach them, so this file must not import the compiler's
  * types: a project that uses the library need not have those.
  */
-import type { CodeFile, Hit } from "../../lines/model";
+import type { CodeFile, Hit } from "../../line-coverage/model";
 
 /**
  * The result of compiling an answer: a script, or the reasons why the answer was refused. `unjudged` means that the

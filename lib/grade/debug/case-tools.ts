@@ -11,7 +11,7 @@ import type { Check, Exercise } from "../exercise";
 import { judgeImplementation } from "../implementation";
 import type { ImplementationOptions } from "../implementation";
 import { courseRoot, learnersAnswer, loadExercise } from "../loader";
-import { graderParts } from "../parts";
+import { graderParts } from "../platform";
 import { directAnswer, exportsOf } from "../realm/direct";
 import { watchNodeSteps } from "../realm/system";
 import type { NodeStep } from "../realm/system";

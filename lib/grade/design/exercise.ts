@@ -1,8 +1,8 @@
 /** Makes an exercise of a brief: each scene is a stage, and the cost is the measure. */
-import { readBrief } from "../../briefs/brief";
-import type { BriefScene, ServiceBrief } from "../../briefs/brief";
-import { judgeScene } from "../../briefs/judge";
-import type { SceneVerdict } from "../../briefs/verdict";
+import { readBrief } from "../../design-judge/brief";
+import type { BriefScene, ServiceBrief } from "../../design-judge/brief";
+import { judgeScene } from "../../design-judge/judge";
+import type { SceneVerdict } from "../../design-judge/verdict";
 import { checkPositive, OptionError, refuseUnknown } from "../../options/errors";
 import type { ServiceDesign, ServiceParts } from "../../service/design";
 import { costOf, readParts } from "../../service/parts";

@@ -5,7 +5,7 @@
 import type { Data } from "../../model/data";
 import type { Run } from "../../sim";
 import type { GuestReply, GuestRequest } from "../realm/guest";
-import type { RealmChannel } from "../realm/place";
+import type { RealmChannel } from "../realm/channel";
 import { withCleanUp } from "../../step/interrupt";
 
 /** One recorded call and its reply. */

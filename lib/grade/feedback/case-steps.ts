@@ -6,8 +6,8 @@
 import type { Data } from "../../model/data";
 import { stepsOf } from "../../draw/player/build";
 import { timeText } from "../../draw/words";
-import { changesBetween } from "../../lines/hits";
-import type { FieldChange, Hit } from "../../lines/model";
+import { changesBetween } from "../../line-coverage/hits";
+import type { FieldChange, Hit } from "../../line-coverage/model";
 import type { NodeId } from "../../protocol";
 import type { Traced } from "../../trace/replay";
 import { AnswerError } from "../realm/answer";

@@ -2,7 +2,7 @@
 import { sameData } from "../../model/data";
 import type { Data } from "../../model/data";
 import { truncate } from "../../text/truncate";
-import { codeStyle, formatValue } from "../../trace/brief";
+import { codeStyle, formatValue } from "../../trace/format-value";
 import { hasNotation, notationOf } from "./notation";
 
 const maxTextLength = 200;

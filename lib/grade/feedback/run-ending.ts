@@ -2,7 +2,7 @@
 import type { Data, NodeId } from "../../protocol";
 import { snapshots } from "../../trace/replay";
 import type { Snapshot, Traced } from "../../trace/replay";
-import { dataText } from "../../trace/brief";
+import { dataText } from "../../trace/format-value";
 import type { Outcome } from "../exercise";
 
 /** Length limits in characters: longer states would hide the run. */

@@ -1,5 +1,5 @@
 /** Types and validation for the step-by-step view of a failing test case, with the answer's lines that ran. */
-import type { CodeFile, FieldChange, Hit, StepLines } from "../../lines/model";
+import type { CodeFile, FieldChange, Hit, StepLines } from "../../line-coverage/model";
 import { truncate } from "../../text/truncate";
 
 /** A call of the answer, or an event of a run. */

@@ -1,6 +1,6 @@
 /** Adds the answer's line numbers to a storyboard (the key steps of a lab's failing run). Uses no Node API. */
 import type { Storyboard, StoryAction, StoryFrame } from "../../labs/evidence";
-import type { CodeFile } from "../../lines/model";
+import type { CodeFile } from "../../line-coverage/model";
 
 /** A storyboard's frames (one per step shown), including those of the steps that repeat at the run's end. */
 export const allFrames = ({ frames, ending }: Storyboard): readonly StoryFrame[] => [

@@ -1,12 +1,12 @@
 /** Lets a check of whole runs play the exercise's stories too, so that it cannot pass beside a story that shows harm. */
 import { counted } from "../../text/plural";
-import { OutOfMemory } from "../../verify/counted";
+import { OutOfMemory } from "../../verify/deterministic-limits";
 import type { Check } from "../exercise";
 import { numberedSteps } from "../feedback/call-text";
 import type { Answer } from "../realm/answer";
 import { TakesTooLong } from "../realm/realm";
-import { compareStories, emptyRecord, playStory } from "./story";
-import type { StoryRecord, StoryScript } from "./story";
+import { compareStories, emptyRecord, playStory } from "./scripted-run";
+import type { StoryRecord, StoryScript } from "./scripted-run";
 
 const hint = "In which step of this run does your code do something that the task does not allow?";
 

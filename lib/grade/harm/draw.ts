@@ -6,7 +6,7 @@ import { playSchedule } from "../../seeds/replay-cell";
 import { nodeOf } from "../../seeds/schedule";
 import type { Traced } from "../../trace/replay";
 import type { Harm } from "../result";
-import type { StoryRecord } from "./story";
+import type { StoryRecord } from "./scripted-run";
 
 export function drawEnding(record: StoryRecord): Pick<Harm, "figure" | "figureBundle"> {
   const figure = record.figure?.();

@@ -6,7 +6,7 @@ import { withNotation } from "../feedback/notation";
 import type { Answer } from "../realm/answer";
 import type { Harm } from "../result";
 import { drawEnding, drawStory } from "./draw";
-import { compareStories, playStory } from "./story";
+import { compareStories, playStory } from "./scripted-run";
 import { turningPointOf } from "./turning-point";
 
 /**

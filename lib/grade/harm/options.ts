@@ -1,6 +1,6 @@
 /** How an exercise describes its stories. */
 import type { Data } from "../../model/data";
-import type { StoryScript } from "./story";
+import type { StoryScript } from "./scripted-run";
 
 /** A call of the answer or of the rule that has just returned. */
 export interface StoryCall {

@@ -9,8 +9,8 @@ import type { Answer, AnyHandler, Handle } from "../realm/answer";
 import { directAnswer } from "../realm/direct";
 import type { Harm } from "../result";
 import type { HarmOptions, StoryCall } from "./options";
-import { emptyRecord, oneLine, playStory } from "./story";
-import type { StoryScript } from "./story";
+import { emptyRecord, oneLine, playStory } from "./scripted-run";
+import type { StoryScript } from "./scripted-run";
 
 /** The decisive call: the index of the sentence that tells of it, and what it did. */
 export interface TurningPoint {

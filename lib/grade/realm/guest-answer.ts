@@ -10,10 +10,10 @@ import { callLog } from "../feedback/call-log";
 import type { CallReplayer, WhichCopy } from "../feedback/call-log";
 import type { GuestReply, GuestRequest } from "./guest";
 import { changedText } from "../checks/pure";
-import type { RealmChannel } from "./place";
+import type { RealmChannel } from "./channel";
 import { rejectionReason } from "./rejection";
 
-export type { RealmChannel } from "./place";
+export type { RealmChannel } from "./channel";
 
 /** A loaded answer, with access to its console output. */
 export interface JudgedAnswer extends Answer {

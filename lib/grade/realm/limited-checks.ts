@@ -1,5 +1,5 @@
 /** Applies time limits to checks, and reports those that run out of time or memory. */
-import { OutOfMemory } from "../../verify/counted";
+import { OutOfMemory } from "../../verify/deterministic-limits";
 import type { Exercise, Outcome, SmallCase } from "../exercise";
 import type { Cutoff } from "../processes/messages";
 import { TakesTooLong } from "./realm";

@@ -4,7 +4,7 @@
  */
 import type { Millis, World } from "../../protocol";
 import type { CallRequest } from "../../sequential";
-import type { LabProblem } from "../scene";
+import type { LabProblem } from "../definition";
 import { afterTheDeadline } from "./challenge";
 import type { RequestOperation, Auditor, ChallengeNodes, Challenge, AuditViolation } from "./challenge";
 

@@ -2,7 +2,7 @@
 import type { AnyProtocol, Data, Millis, NodeId, Operation, Out } from "../../protocol";
 import type { CallRequest } from "../../sequential";
 import type { LiveRun } from "../../sim";
-import type { LabProblem, LabScore, LabSystem } from "../scene";
+import type { LabProblem, LabScore, LabSystem } from "../definition";
 
 /** The argument of a challenge's `server` function. */
 export type ChallengeConfig = { readonly servers: readonly NodeId[] };

@@ -7,7 +7,7 @@ import { verdictLines, withOwnFields } from "../judge/report";
 import type { LabRun, LabVerdict } from "../judge/report";
 import { judgeStage, stageOptions } from "../judge/stage";
 import type { LabEvidence } from "../evidence";
-import type { LabSystems } from "../scene";
+import type { LabSystems } from "../definition";
 import { broadcast } from "./broadcast";
 import type { Challenge, ChallengeConfig, ChallengeScore, Servers } from "./challenge";
 import { counter } from "./counter";

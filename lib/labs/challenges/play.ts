@@ -4,12 +4,12 @@ import type { Operation } from "../../protocol";
 import type { LiveRun, Run } from "../../sim";
 import { kindOf } from "../../step";
 import type { StagePlan } from "../judge/stage";
-import type { LabDraw, LabProblem, LabScene } from "../scene";
+import type { LabDraw, LabProblem, LabScene } from "../definition";
 import { challengeRules } from "./audit";
 import { serverOf, settleMs } from "./challenge";
 import type { ChallengeNodes, Challenge, Level, Trial, Usage } from "./challenge";
 import { clientOf } from "./client";
-import { challengeStory } from "./story";
+import { challengeStory } from "./annotations";
 
 const clientNames = ["ann", "bob", "cat", "dan", "eve"];
 

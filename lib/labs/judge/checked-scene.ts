@@ -2,7 +2,7 @@
 import { checkList, checkTime, formatForError, OptionError } from "../../options/errors";
 import { option, readOptions, unchecked } from "../../options/table";
 import type { TableFor } from "../../options/table";
-import type { LabDraw, LabGoal, LabProblem, LabScene, LabScript, LabTrial } from "../scene";
+import type { LabDraw, LabGoal, LabProblem, LabScene, LabScript, LabTrial } from "../definition";
 
 /** A mistake in the lab's own code. Its message names the field of the scene. */
 export class LabError extends Error {

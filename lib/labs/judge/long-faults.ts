@@ -9,7 +9,7 @@ import { crash, createRandom, cutLinks, holdLinks, linkFault, pause } from "../.
 import type { Random } from "../../sim";
 import type { TimedFault } from "../../sim/live-run";
 import { holding } from "../holding";
-import type { LabDraw, LabLongFaults, LabNodes, LabScene } from "../scene";
+import type { LabDraw, LabLongFaults, LabNodes, LabScene } from "../definition";
 import type { MessageGroups, RecordedMessage } from "./message-groups";
 
 type Kind = LabLongFaults["kinds"][number];

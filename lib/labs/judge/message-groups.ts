@@ -3,7 +3,7 @@ import { ownFields } from "../../model/own-fields";
 import type { Data, Millis, NodeId } from "../../protocol";
 import type { LiveRun } from "../../sim";
 import { kindOf } from "../../step";
-import type { LabScene } from "../scene";
+import type { LabScene } from "../definition";
 
 /** A message of a recorded run. */
 export interface RecordedMessage {

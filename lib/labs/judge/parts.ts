@@ -1,5 +1,5 @@
 /** The plain data in which one core tells another about the parts of a stage that it has played. */
-import type { LabScore } from "../scene";
+import type { LabScore } from "../definition";
 
 /** One run's remarks, as plain data. `ofPass` says why its pass is empty, and is missing if it has not passed. */
 export interface RunRemarks {

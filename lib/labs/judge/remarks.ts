@@ -1,10 +1,10 @@
 /** Collects a stage's remarks: the likely slips that handlers have shown, and the trials whose pass is empty. */
-import { emptyPasses } from "../../options/empty-pass";
-import type { CheckCoverage, EmptyPass } from "../../options/empty-pass";
+import { emptyPasses } from "../../options/vacuity";
+import type { CheckCoverage, EmptyPass } from "../../options/vacuity";
 import { nearest } from "../../options/nearest";
 import { remarksOfBoth } from "../../options/remarks";
 import { coverageOf, remarksOnRun } from "../../sim/remarks";
-import type { LabTrial } from "../scene";
+import type { LabTrial } from "../definition";
 import { unguarded } from "./checked-scene";
 import type { RunRemarks } from "./parts";
 import { longFaultCountOf } from "./play";

@@ -6,8 +6,8 @@
 import type { Data, Millis, NodeId, Operation } from "../../protocol";
 import { clock, crash, cutLinks, holdLinks, linkFault } from "../../sim";
 import type { CrashFault, CutFault, HoldFault, LinkOptions, LiveRun, LiveStep, Random } from "../../sim";
-import type { LabScript, LabStall } from "../scene";
-import type { Breach, Ledger } from "./ledger";
+import type { LabScript, LabStall } from "../definition";
+import type { Breach, Ledger } from "./invariant-monitor";
 
 /** A script, or a part of one. It yields the condition on which it resumes. */
 export type Steps<Result = void> = Generator<() => boolean, Result, void>;

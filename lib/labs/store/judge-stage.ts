@@ -5,12 +5,12 @@ import type { KeptSchedule } from "../../seeds";
 import type { LabVerdict, StoredFailure } from "../judge/report";
 import { judgeStage, plannedSeeds, replayFailure, stageOptions, stageSeeds, trialOf } from "../judge/stage";
 import type { StageOptions, StagePlan } from "../judge/stage";
-import type { LabSystems } from "../scene";
+import type { LabSystems } from "../definition";
 import { stages } from "./stages";
 import { stepTrials } from "./step-trials";
 import { preparedSystems } from "./system";
 import type { StoreSystems } from "./system";
-import { judgeTiny, tinyTrial } from "./tiny";
+import { judgeTiny, tinyTrial } from "./model-check";
 import { labTrial } from "./trial";
 
 export type { StageOptions } from "../judge/stage";

@@ -1,10 +1,10 @@
 /** The store's rules for the labs' judge: the invariants of the servers' views, linearizability, and liveness goals. */
 import type { Operation, World } from "../../protocol";
 import { checkLinearizable, models } from "../../verify/history";
-import type { LabGoal, LabRule, LabScene, LabStall } from "../scene";
-import { missingAnswer, missingCommit, missingLeader } from "./calm";
-import { Ledger } from "./ledger";
-import { storeStory } from "./story";
+import type { LabGoal, LabRule, LabScene, LabStall } from "../definition";
+import { missingAnswer, missingCommit, missingLeader } from "./liveness";
+import { Ledger } from "./invariant-monitor";
+import { storeStory } from "./annotations";
 import type { StoreSystem } from "./system";
 import type { StoreConfig } from "./types";
 

@@ -4,7 +4,7 @@
  */
 import type { AnyProtocol, Data, NodeView } from "../../protocol";
 import { memoiseSystems } from "../judge/stage";
-import type { LabSystem } from "../scene";
+import type { LabSystem } from "../definition";
 import type { Store, StoreCommand, StoreConfig, StoreView } from "./types";
 
 /** The servers of one configuration. `protocol` may have opaque states; `withStates` has readable ones, for display. */

@@ -3,13 +3,13 @@ import { nodeNames } from "../../protocol";
 import type { NodeId } from "../../protocol";
 import { clock, createRandom } from "../../sim";
 import type { LiveRun, Random } from "../../sim";
-import type { LabDraw, LabLongFaults, LabScene, LabScript, LabTrial } from "../scene";
+import type { LabDraw, LabLongFaults, LabScene, LabScript, LabTrial } from "../definition";
 import { backlogClient, backlogNames } from "./backlog";
-import { deadlineMs } from "./calm";
+import { deadlineMs } from "./liveness";
 import { storeClient } from "./client";
 import { Director, driftPpm } from "./director";
 import type { Steps } from "./director";
-import { electsLeader, paceOf } from "./pace";
+import { electsLeader, paceOf } from "./failover-time";
 import { Ledgers, storeRules } from "./rules";
 import type { Workload } from "./workloads";
 

@@ -1,9 +1,9 @@
 /** What can a voter or a leader know about the other servers in a Raft election? (Ongaro and Ousterhout, section 5.2.) */
 import { raftElection } from "../../protocols/raft/raft-election";
 import type { RaftElectionMessage, RaftElectionState } from "../../protocols/raft/raft-election";
-import type { States } from "../seats/script";
-import { seatKind } from "../seats/seat";
-import type { SeatKind } from "../seats/seat";
+import type { States } from "../local-views/script";
+import { seatKind } from "../local-views/seat";
+import type { SeatKind } from "../local-views/seat";
 
 const server = {
   seat: "B",

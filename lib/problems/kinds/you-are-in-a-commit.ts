@@ -1,9 +1,9 @@
 /** What can a participant or the coordinator of two-phase commit know? (Bernstein, Hadzilacos and Goodman, section 7.4.) */
 import { twoPhaseCommit } from "../../protocols/commit/presumed-abort";
 import type { TwoPhaseMessage, TwoPhaseState } from "../../protocols/commit/two-phase-commit";
-import type { States, Step } from "../seats/script";
-import { seatKind } from "../seats/seat";
-import type { SeatKind } from "../seats/seat";
+import type { States, Step } from "../local-views/script";
+import { seatKind } from "../local-views/seat";
+import type { SeatKind } from "../local-views/seat";
 
 type Phase = TwoPhaseState["phase"];
 type Told = readonly [seen: string, done: string];

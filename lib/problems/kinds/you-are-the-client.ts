@@ -1,10 +1,10 @@
 /** What can a client know about its payment, after a request has timed out? */
 import { count } from "../../draw/words";
-import { payment } from "../seats/payment";
-import type { Bank, Client, Keys, PaymentMessage } from "../seats/payment";
-import type { States } from "../seats/script";
-import { seatKind } from "../seats/seat";
-import type { Scene, SeatKind } from "../seats/seat";
+import { payment } from "../local-views/payment";
+import type { Bank, Client, Keys, PaymentMessage } from "../local-views/payment";
+import type { States } from "../local-views/script";
+import { seatKind } from "../local-views/seat";
+import type { Scene, SeatKind } from "../local-views/seat";
 
 const keyRule =
   "All your requests have the same idempotency key, and the bank charges only if it does not know the key.";

@@ -9,7 +9,7 @@ import type { CheckSeedsOptions } from "../options";
 import type { Participants, ReplayFailure } from "../participants";
 import type { ScheduleReplayer } from "../replayer";
 import type { Move, Schedule } from "../schedule";
-import { ShrinkBudget } from "../shrink/referee";
+import { ShrinkBudget } from "../shrink/oracle";
 import { Shrinker } from "../shrink/shrinker";
 import { defaultMovesMax } from "../shrink/strategy";
 import type { SmallestFailure } from "../shrink/strategy";

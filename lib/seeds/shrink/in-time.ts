@@ -9,7 +9,7 @@ import type { SentMessage } from "../in-flight";
 import { nodeOf } from "../schedule";
 import type { Timing } from "../timing";
 import type { TranscriptLine } from "../transcript";
-import type { Referee } from "./referee";
+import type { Referee } from "./oracle";
 import type { FailingSchedule, Trial } from "./trial";
 
 /** The timing constraints of the original run. */

@@ -1,7 +1,7 @@
 /** Reorders a shrunk run's moves (its `lines`) for readability, so that causes are close to their effects. */
 import { nodeOf } from "../schedule";
 import type { TranscriptLine } from "../transcript";
-import type { Referee } from "./referee";
+import type { Referee } from "./oracle";
 import type { FailingSchedule } from "./trial";
 
 /** A longer run is not reordered, because each move costs one replay. */

@@ -13,7 +13,7 @@ import { createRandom } from "../../sim/random";
 import { nodeOf } from "../schedule";
 import type { Move } from "../schedule";
 import type { TranscriptLine } from "../transcript";
-import type { Referee } from "./referee";
+import type { Referee } from "./oracle";
 import { withCrashInStep } from "./shrinker";
 import { weightOf } from "./trial";
 import type { FailingSchedule, Trial } from "./trial";

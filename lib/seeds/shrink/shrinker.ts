@@ -4,12 +4,12 @@
  * ranges and pairs of moves, until none can be removed: a local minimum. A move's `origin` identifies it across
  * replays, and `sentBy` is the origin of the step that sent its message.
  */
-import { minimiseFailing } from "../../verify/fewest";
+import { minimiseFailing } from "../../verify/delta-debugging";
 import type { Participants } from "../participants";
 import { nodeOf } from "../schedule";
 import type { TranscriptLine } from "../transcript";
-import { Referee } from "./referee";
-import type { ShrinkConditions, ShrinkBudget } from "./referee";
+import { Referee } from "./oracle";
+import type { ShrinkConditions, ShrinkBudget } from "./oracle";
 import { weightOf } from "./trial";
 import type { FailingSchedule, OrphanPolicy } from "./trial";
 

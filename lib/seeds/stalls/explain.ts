@@ -6,7 +6,7 @@
 import type { Data, Millis, NodeId } from "../../protocol";
 import { sameData } from "../../model/data";
 import { ownFields } from "../../model/own-fields";
-import { briefData } from "../../trace/brief";
+import { briefData } from "../../trace/format-value";
 import type { Participants } from "../participants";
 import { nodeOf } from "../schedule";
 import type { Move, Schedule } from "../schedule";

@@ -9,13 +9,13 @@ import { untimed } from "../participants";
 import type { Participants, ReplayFailure } from "../participants";
 import { nodeOf } from "../schedule";
 import type { Beginning, Move } from "../schedule";
-import type { ShrinkBudget } from "../shrink/referee";
+import type { ShrinkBudget } from "../shrink/oracle";
 import { Shrinker } from "../shrink/shrinker";
 import { Trial } from "../shrink/trial";
 import { transcribe } from "../transcript";
 import type { TranscriptLine } from "../transcript";
-import { playCalm } from "./calm";
-import type { Calm, Stalled } from "./calm";
+import { playCalm } from "./fault-free-suffix";
+import type { Calm, Stalled } from "./fault-free-suffix";
 import { goalOf, openOperations } from "./stall";
 import type { StallOptions } from "./stall";
 

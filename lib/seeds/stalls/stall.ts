@@ -3,7 +3,7 @@ import { checkTime } from "../../options/errors";
 import { option, readOptions } from "../../options/table";
 import type { OptionsOf } from "../../options/table";
 import type { Millis, Operation, World } from "../../protocol";
-import { briefData } from "../../trace/brief";
+import { briefData } from "../../trace/format-value";
 import type { ScheduleReplayer } from "../replayer";
 
 const stallOptions = {

@@ -11,8 +11,8 @@ import { paintNotes } from "./notes";
 import type { Note } from "./notes";
 import { bold, fromLeft, fromRight, label, line, panel, path, widthOf } from "./shapes";
 import type { Panel } from "./shapes";
-import { mostUsersOf } from "./stage";
-import type { Stage } from "./stage";
+import { mostUsersOf } from "./animation";
+import type { Stage } from "./animation";
 import { amount } from "./words";
 
 const barsHeight = 42;

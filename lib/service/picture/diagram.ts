@@ -15,8 +15,8 @@ import type { Note } from "./notes";
 import { paintReplication } from "./replication";
 import { paintRoads } from "./roads";
 import { layer, line, path, widthOf } from "./shapes";
-import { secondUpTo } from "./stage";
-import type { Stage } from "./stage";
+import { secondUpTo } from "./animation";
+import type { Stage } from "./animation";
 import { amount, duration, percent } from "./words";
 
 const usersArea = ({ users }: Region): Area => ({ x: users.x - 21, y: users.y - 15, width: 42, height: 30 });

@@ -8,8 +8,8 @@ import type { Area, Point } from "./geometry";
 import { staleAt, totalAt } from "./groups";
 import type { Box } from "./layout";
 import { pile as pileMeasures, pitch } from "./measures";
-import { secondUpTo, speedOf } from "./stage";
-import type { Leg, Stage } from "./stage";
+import { secondUpTo, speedOf } from "./animation";
+import type { Leg, Stage } from "./animation";
 
 const hollow = { ...filled("bg"), ...stroked("bad"), "stroke-width": 1.3 };
 const pen = { fill: "none", "stroke-width": 1.8, "stroke-linecap": "round" };

@@ -7,7 +7,7 @@ import type { Glyph } from "./dots";
 import { groupsOf, queueOf } from "./groups";
 import { fromLeft, label, line, panel, path, widthOf } from "./shapes";
 import type { Panel } from "./shapes";
-import type { Stage } from "./stage";
+import type { Stage } from "./animation";
 import { many, rentedName } from "./words";
 
 const rowHeight = 16;

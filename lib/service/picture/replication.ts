@@ -9,7 +9,7 @@ import type { Box } from "./layout";
 import type { Note } from "./notes";
 import { wayBehind } from "./roads";
 import { arrowHead, line, polyline } from "./shapes";
-import type { Stage } from "./stage";
+import type { Stage } from "./animation";
 import { amount, duration, many } from "./words";
 
 interface Link {

@@ -9,7 +9,7 @@ import type { Way } from "./geometry";
 import { callsAt, isTakingJobs, sumOf, totalAt } from "./groups";
 import type { Box, Region } from "./layout";
 import { arrowHead, line, polyline } from "./shapes";
-import type { Stage } from "./stage";
+import type { Stage } from "./animation";
 import { besideAndBack, crossing, edgeDistance, wayBack } from "./ways";
 
 const onLanes: readonly Caller[] = ["users", "overseas users", "web", "overseas web", "queue"];

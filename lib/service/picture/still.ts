@@ -10,7 +10,7 @@ import { paintChart } from "./chart";
 import { paintDiagram } from "./diagram";
 import { paintDots } from "./dots";
 import { paintLegend } from "./legend";
-import { stageOf } from "./stage";
+import { stageOf } from "./animation";
 import { groupsOf } from "./groups";
 import { figuresOf } from "./headline";
 import { packModel, serviceMimeType } from "./model";

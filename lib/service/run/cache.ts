@@ -2,7 +2,7 @@
 import type { Millis } from "../../protocol";
 import type { Random } from "../../sim/random";
 import type { MachineFigures } from "../result";
-import type { SceneTime } from "../scene";
+import type { SceneTime } from "../scenario";
 import type { Machine, Software } from "./machine";
 import type { Value } from "./values";
 import { drawTime } from "./world";

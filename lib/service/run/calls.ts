@@ -3,8 +3,8 @@ import { checkOneOf, checkTime, OptionError, refuseUnknown } from "../../options
 import type { Millis } from "../../protocol";
 import type { CallKind, ReadSource, ServiceCalls } from "../design";
 import { serviceLimits } from "../limits";
-import { sceneTime } from "../scene";
-import type { SceneTime } from "../scene";
+import { sceneTime } from "../scenario";
+import type { SceneTime } from "../scenario";
 import { Value } from "./values";
 
 /** A running generator, or a single call. */

@@ -3,7 +3,7 @@ import type { Millis } from "../../protocol";
 import { createRandom } from "../../sim/random";
 import { fixedMs } from "../limits";
 import type { MachineFigures, ServiceEvent } from "../result";
-import type { SceneFault } from "../scene";
+import type { SceneFault } from "../scenario";
 import type { Deployment } from "./deployment";
 import type { Machine } from "./machine";
 import { ownerOf } from "./values";

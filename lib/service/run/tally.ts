@@ -1,7 +1,7 @@
 /** Counts what the users of one kind of request experience. */
 import type { Millis } from "../../protocol";
 import type { LongestWait, RequestFigures, UserOutcome } from "../result";
-import type { SceneKind } from "../scene";
+import type { SceneKind } from "../scenario";
 import type { Wait } from "./tasks";
 import type { Value, Write } from "./values";
 import type { World } from "./world";

@@ -6,7 +6,7 @@ import { canonical } from "../../model/data";
 import type { Data, Envelope, NodeId, Operation } from "../../protocol";
 import type { Effect } from "../../step";
 import { Budgets } from "./budgets";
-import { Inboxes, Timers } from "./cells";
+import { Inboxes, Timers } from "./local-states";
 import { Handlers } from "./handlers";
 import type { HandlerCall } from "./handlers";
 import type { Setting } from "./options";

@@ -6,7 +6,7 @@
  * state. In a breadth-first search, the first counterexample found is a shortest one.
  */
 import type { ProtocolOrProtocols } from "../../model/node-states";
-import { remarksOnPass } from "../../options/empty-pass";
+import { remarksOnPass } from "../../options/vacuity";
 import { HandlerError } from "../../step";
 import { adviceOnSize } from "./advice";
 import { boundsText } from "./bounds-text";
@@ -18,7 +18,7 @@ import type { ExploreModelOptions, ExploreOptions, Fields } from "./options";
 import { ProtocolSubject } from "./protocol-subject";
 import { Search } from "./search";
 import type { StuckDiagnosis } from "./search";
-import type { Subject } from "./subject";
+import type { Subject } from "./transition-system";
 
 /** How long `exploreInSlices` searches before it yields to the event loop. */
 const sliceMs = 40;

@@ -6,7 +6,7 @@ import { canonical, ownField } from "../../model/data";
 import type { Data } from "../../model/data";
 import type { NodeId } from "../../protocol";
 import type { Effect, Input } from "../../step";
-import { down } from "./cells";
+import { down } from "./local-states";
 import type { HandlerCall, Outcome } from "./handlers";
 import { Canonicaliser, fingerprint, mix, symmetryAdvice } from "./symmetry";
 import type { Exchangeable } from "./symmetry";

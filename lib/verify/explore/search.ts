@@ -4,14 +4,14 @@
  * and a goal is the condition of a `canAlwaysReach` property.
  */
 import { noticeInterrupt } from "../../step/interrupt";
-import { withDeterminismChecks } from "../../step/machine";
+import { withDeterminismChecks } from "../../step/nondeterminism";
 import { adviceOnSize } from "./advice";
 import { Graph } from "./graph";
 import type { RunContinuation } from "./graph";
 import { ResourceMonitor, limitsOf } from "./limits";
 import type { Stop } from "./limits";
 import type { Limits } from "./options";
-import type { Subject, Visitor } from "./subject";
+import type { Subject, Visitor } from "./transition-system";
 import { Integers } from "./tables";
 import type { CheckedProperty } from "./exploration";
 

@@ -6,7 +6,7 @@
  * exactly one representative.
  */
 import type { Data } from "../../model/data";
-import type { Subject } from "./subject";
+import type { Subject } from "./transition-system";
 import type { Renaming } from "./values";
 
 /** The operations that symmetry reduction needs on the current row: the visited state, encoded as integers. */

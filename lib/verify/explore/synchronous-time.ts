@@ -6,7 +6,7 @@
  */
 import { ownField } from "../../model/data";
 import type { Data, NodeId } from "../../protocol";
-import type { SetTimer } from "./cells";
+import type { SetTimer } from "./local-states";
 import type { ProtocolRows } from "./protocol-rows";
 import { Pairs } from "./tables";
 import { afterAnyWait, atFiring, firesAtOneMoment, isTied, mayFireFirst, rounded } from "./zones";

@@ -9,7 +9,7 @@ import { causalFault } from "./causal-order";
 import type { CausalFault, CausalVariant } from "./causal-order";
 import { explanationBudget } from "./effort";
 import type { Effort } from "./effort";
-import { minimiseFailing } from "../fewest";
+import { minimiseFailing } from "../delta-debugging";
 
 /** The settings of a search: the consistency variant, each key's initial value, and how many assignments to try. */
 export interface SourceSearch {

@@ -4,7 +4,7 @@
  * Deciding a history is limited by the caller's time limit, after which the verdict is "unknown". Shrinking a violation
  * is limited by a number of steps instead, so that slow and fast machines report the same operations.
  */
-import { isCountedOnly } from "../counted";
+import { isCountedOnly } from "../deterministic-limits";
 import { noticeInterrupt } from "../../step/interrupt";
 import { realMs } from "../../step/real-clock";
 

@@ -1,6 +1,6 @@
 /** Checks linearizability: each operation must appear to take effect at one moment between its call and return. */
 import type { Operation } from "../../protocol";
-import { isExplanationRead } from "../counted";
+import { isExplanationRead } from "../deterministic-limits";
 import { realMs } from "../../step/real-clock";
 import { explanationBudget, untilTime } from "./effort";
 import { searchForward } from "./forward";
@@ -18,7 +18,7 @@ import { shrinkViolation } from "./shrink";
 import { guessOrders } from "./small";
 import { verdictOf } from "./verdict";
 import type { HistoryVerdict } from "./verdict";
-import { explainRepeatedAppend, whyWrong } from "./why";
+import { explainRepeatedAppend, whyWrong } from "./explain-violation";
 
 const defaultModel = models.keyValue();
 

@@ -6,7 +6,7 @@
  * three.
  */
 import { canonical } from "../../model/data";
-import { minimiseFailing } from "../fewest";
+import { minimiseFailing } from "../delta-debugging";
 import { searchForward } from "./forward";
 import type { Limits, Problem } from "./forward";
 

@@ -4,7 +4,7 @@ import { realMs } from "../../step/real-clock";
 import { accessesOf, isAccess } from "./accesses";
 import { smallestConflict, someSourcesFit } from "./causal-search";
 import { explanationBudget, untilTime } from "./effort";
-import { minimiseFailing } from "../fewest";
+import { minimiseFailing } from "../delta-debugging";
 import { searchInterleaving, sessionsOf } from "./interleave";
 import type { InterleaveLimits, Sessions } from "./interleave";
 import { searchParts } from "./linearizable";

@@ -13,7 +13,7 @@
  */
 import { subBudget } from "./effort";
 import type { Effort } from "./effort";
-import { minimiseFailing } from "../fewest";
+import { minimiseFailing } from "../delta-debugging";
 import { searchForward } from "./forward";
 import type { Limits, Problem } from "./forward";
 import { withoutOtherValues } from "./project";

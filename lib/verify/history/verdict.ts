@@ -1,5 +1,5 @@
 /** The result of a history check, and its text. */
-import { remarksOnPass } from "../../options/empty-pass";
+import { remarksOnPass } from "../../options/vacuity";
 import type { Operation } from "../../protocol";
 import { counted } from "../../text/plural";
 import { rounded } from "./sentences";

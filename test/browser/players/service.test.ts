@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { servicePlayer } from "distlab";
 import type { BrowserContextOptions, Locator, Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
-import { serviceScenes } from "../../support/service-scenes";
+import { serviceScenes } from "../../support/service-scenarios";
 import { clickThrough } from "../support/clicker";
 import { copyOfTheCourse, notebookOf, shown } from "../support/course";
 import { cellOf, expectOnce, newContext, open, poll, run, scrollTo, type } from "../support/harness";

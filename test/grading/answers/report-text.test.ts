@@ -9,7 +9,7 @@ import { resultBundles } from "../../../lib/grade/feedback/shown-result";
 import { checkMimeType } from "../../../lib/grade/result";
 import { hintsFor, tieOf } from "../../../lib/grade/hints";
 import type { LabEvidence } from "../../../lib/labs/evidence";
-import { evidenceLines } from "../../../lib/labs/story/text";
+import { evidenceLines } from "../../../lib/labs/storyboard/text";
 import { failing, frameOf, labResultOf, passing, resultOf, runOf } from "./results";
 
 const numbered = (word: string, length: number): string[] => Array.from({ length }, (_, at) => `${word} ${at + 1}`);

@@ -6,7 +6,7 @@ import { directAnswer } from "../../../lib/grade/realm/direct";
 import type { Check } from "../../../lib/grade/exercise";
 import { heartbeatDetector } from "../../../lib/protocols/failure-detection/heartbeat";
 import type { Run } from "../../../lib/sim";
-import { countedOnly, isExplanationRead } from "../../../lib/verify/counted";
+import { countedOnly, isExplanationRead } from "../../../lib/verify/deterministic-limits";
 
 /** Wrong as soon as one message is lost; says how many were. */
 const nothingIsLost = ({ counts }: Run): true | string => counts.lost === 0 || `${counts.lost} lost`;

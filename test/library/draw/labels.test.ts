@@ -4,7 +4,7 @@ import { always, chart, explore, playSchedule, raftElection, sequential, service
 import type { Move } from "distlab";
 import { planOf } from "../../../lib/draw/space-time";
 import type { SpaceTimeOptions } from "../../../lib/draw/space-time";
-import { layoutOf } from "../../../lib/draw/space/plan";
+import { layoutOf } from "../../../lib/draw/space/coordinates";
 
 const storage = service({
   state: { numbers: [4710], log: "" },

@@ -3,7 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { planOf, spaceTime } from "../../../lib/draw/space-time";
 import { colourValue } from "../../../lib/draw/theme";
-import { layoutOf } from "../../../lib/draw/space/plan";
+import { layoutOf } from "../../../lib/draw/space/coordinates";
 import type { Traced } from "../../../lib/trace/replay";
 import { election } from "./scenes";
 

@@ -5,7 +5,7 @@ import { planOf, spaceTime } from "../../../lib/draw/space-time";
 import type { Box } from "../../../lib/draw/space/labels";
 import { overlaps, placeLabels, touches } from "../../../lib/draw/space/labels";
 import type { Label, Layout } from "../../../lib/draw/space/layout";
-import { layoutOf } from "../../../lib/draw/space/plan";
+import { layoutOf } from "../../../lib/draw/space/coordinates";
 import { boxOfMark } from "../../../lib/draw/space/plan-labels";
 import type { Traced } from "../../../lib/trace/replay";
 import { allOf, readMarkup } from "./markup";

@@ -14,7 +14,7 @@ import {
 } from "distlab";
 import type { Operation, Protocol, SimulateOptions, World } from "distlab";
 import { describe, expect, it } from "vitest";
-import { briefData } from "../../../lib/trace/brief";
+import { briefData } from "../../../lib/trace/format-value";
 import { differences } from "../../../lib/trace/diff";
 import { lazy } from "../../support/lazy";
 import { client, oneLeader, server, servers } from "./election";

@@ -12,13 +12,13 @@ import { overlap, spanned, type Point } from "../../../lib/service/picture/geome
 import { unpackModel, type ServiceModel } from "../../../lib/service/picture/model";
 import { unpackDots } from "../../../lib/service/picture/sample";
 import { sampleService } from "../../../lib/service/picture/sampler";
-import { stageOf, type Stage } from "../../../lib/service/picture/stage";
+import { stageOf, type Stage } from "../../../lib/service/picture/animation";
 import { servicePicture } from "../../../lib/service/picture/still";
 import { storyOf } from "../../../lib/service/picture/stops";
 import { shareText } from "../../../lib/service/picture/words";
 import { rerunService } from "../../../lib/service/player";
 import { falseSentences, forecastsOf, isWrongForecast } from "../../support/service-claims";
-import { serviceScenes } from "../../support/service-scenes";
+import { serviceScenes } from "../../support/service-scenarios";
 
 type Name = keyof typeof serviceScenes;
 const results: Partial<Record<Name, ServiceResult>> = {};

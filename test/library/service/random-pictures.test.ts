@@ -10,10 +10,10 @@ import { overlap, type Area } from "../../../lib/service/picture/geometry";
 import { paintLegend } from "../../../lib/service/picture/legend";
 import { sampleService } from "../../../lib/service/picture/sampler";
 import { label, layer, widthOf } from "../../../lib/service/picture/shapes";
-import { stageOf, type Stage } from "../../../lib/service/picture/stage";
+import { stageOf, type Stage } from "../../../lib/service/picture/animation";
 import { storyOf } from "../../../lib/service/picture/stops";
 import { createRandom } from "../../../lib/sim/random";
-import { serviceScenes } from "../../support/service-scenes";
+import { serviceScenes } from "../../support/service-scenarios";
 
 function randomRun(seed: number): { design: ServiceDesign; scene: ServiceScene } {
   const random = createRandom(seed);

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import type { ServiceHandler } from "distlab";
 import type { ServiceChange } from "../../../lib/service/run/changes";
 import { recordService, simulateService } from "../../../lib/service/simulate";
-import { serviceScenes } from "../../support/service-scenes";
+import { serviceScenes } from "../../support/service-scenarios";
 import { machineOf, sum } from "./support";
 
 test.for(Object.entries(serviceScenes))(

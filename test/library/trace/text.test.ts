@@ -1,7 +1,7 @@
 /** Traces as text. */
 import { describe, expect, test } from "vitest";
 import type { Data } from "../../../lib/protocol";
-import { dataText, messageText } from "../../../lib/trace/brief";
+import { dataText, messageText } from "../../../lib/trace/format-value";
 import { eventText, traceText } from "../../../lib/trace/text";
 import type { Trace, TraceEvent } from "../../../lib/trace/trace";
 

@@ -3,7 +3,7 @@ import { createRandom, narrate } from "distlab";
 import type { Run, RunChange } from "distlab";
 import { describe, expect, test } from "vitest";
 import { endOf, pendingAt } from "../../../lib/draw/narration/settled";
-import { changeStory, type ChangedStory } from "../../../lib/what-if/story";
+import { changeStory, type ChangedStory } from "../../../lib/what-if/narrated-run";
 import { editedNotebooks, type Edit } from "../edits";
 import { stories } from "./chapters";
 import { falseWordsIn, menusOf } from "./reader";

@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import * as distlab from "distlab";
-import type { CodeFile } from "../../../lib/lines/model";
-import { withoutCounters } from "../../../lib/lines/marks";
+import type { CodeFile } from "../../../lib/line-coverage/model";
+import { withoutCounters } from "../../../lib/line-coverage/marks";
 import { printed, traceback, useKernel } from "./support";
 
 const kernel = useKernel();

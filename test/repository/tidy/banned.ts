@@ -21,7 +21,7 @@ export const exceptions: readonly Exception[] = [
     why: "a search or a check has a time limit, and says how long it took",
   },
   {
-    path: "lib/step/machine.ts",
+    path: "lib/step/nondeterminism.ts",
     names: ["Math", "Date", "performance", "crypto"],
     why: "it watches them, to refuse a handler that uses them",
   },

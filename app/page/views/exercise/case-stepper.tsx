@@ -2,8 +2,8 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { playerMimeType, readModel } from "../../../../lib/draw/player/model";
-import type { RunLines } from "../../../../lib/lines/model";
-import { rulesOf } from "../../../../lib/lines/reading";
+import type { RunLines } from "../../../../lib/line-coverage/model";
+import { rulesOf } from "../../../../lib/line-coverage/reading";
 import type { ExerciseResult } from "../../client/course";
 import { LinesPanel } from "../../lines/panel";
 import { PlayerOutput } from "../../player/output";

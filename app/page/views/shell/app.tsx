@@ -19,7 +19,7 @@ const Questions = lazyComponent(async () => (await import("../pages/questions"))
 const Evening = lazyComponent(async () => (await import("../pages/evening")).Evening);
 const Summaries = lazyComponent(async () => (await import("../pages/summaries")).Summaries);
 /** A standalone page that shows one run, such as that of a shared link. */
-const StagePage = lazyComponent(async () => (await import("../pages/stage")).StagePage);
+const StagePage = lazyComponent(async () => (await import("../pages/run-page")).StagePage);
 
 /** The home page, which a chapter does not need. Null until it is loaded. */
 const homePage = signal<typeof import("../home/home").Home | null>(null);

@@ -4,7 +4,7 @@
  * `expectRepliesUntil` waits for a condition, and reports a stall if a client waits longer than `deadlineMs`.
  */
 import { tallyText } from "../../judge/floods";
-import { healAndCheckLiveness, deadlineMs, expectRepliesUntil } from "../calm";
+import { healAndCheckLiveness, deadlineMs, expectRepliesUntil } from "../liveness";
 import { kindOf } from "../director";
 import type { Director, Steps } from "../director";
 

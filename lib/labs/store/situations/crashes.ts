@@ -4,7 +4,7 @@
  * groups (with none, it isolates each), and `linger` waits for a time scaled to the store's timeouts.
  */
 import type { NodeId } from "../../../protocol";
-import { healAndCheckLiveness } from "../calm";
+import { healAndCheckLiveness } from "../liveness";
 import { kindOf } from "../director";
 import type { Director, Steps } from "../director";
 

@@ -4,7 +4,7 @@
  * partitions the servers into the given groups, and `ledger.leads` gives the epoch that a server leads, or null.
  */
 import type { NodeId } from "../../../protocol";
-import { healAndCheckLiveness, deadlineMs } from "../calm";
+import { healAndCheckLiveness, deadlineMs } from "../liveness";
 import type { Director, Steps } from "../director";
 
 /** Checks that a leader is elected by the deadline, and then stays the leader while nothing fails. */

@@ -6,7 +6,7 @@
  * allowed.
  */
 import type { NodeId } from "../../../protocol";
-import { healAndCheckLiveness } from "../calm";
+import { healAndCheckLiveness } from "../liveness";
 import { kindOf } from "../director";
 import type { Director, Steps } from "../director";
 

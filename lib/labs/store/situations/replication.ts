@@ -6,7 +6,7 @@
  * position.
  */
 import type { NodeId } from "../../../protocol";
-import { healAndCheckLiveness, expectRepliesUntil } from "../calm";
+import { healAndCheckLiveness, expectRepliesUntil } from "../liveness";
 import type { Director, Steps } from "../director";
 
 export function* noFaults(director: Director): Steps {

@@ -6,7 +6,7 @@
  * `compactedOf` counts the positions in a server's snapshot, and `connect` partitions the servers into groups.
  */
 import type { Millis, NodeId } from "../../../protocol";
-import { healAndCheckLiveness } from "../calm";
+import { healAndCheckLiveness } from "../liveness";
 import type { Director, Steps } from "../director";
 
 /**

@@ -6,7 +6,7 @@
  * until `release`, and `alter` changes links for a time. `scene` is the run's set-up.
  */
 import type { NodeId } from "../../../protocol";
-import { healAndCheckLiveness } from "../calm";
+import { healAndCheckLiveness } from "../liveness";
 import type { Director, Steps } from "../director";
 import { crashBeforeSaves } from "./crashes";
 

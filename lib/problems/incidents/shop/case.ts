@@ -9,8 +9,8 @@ import { impactOf, judge } from "./impact";
 import type { Impact } from "./impact";
 import { endSecond, runShop, shopOf, turnSeconds } from "./run";
 import type { Cause, Shop, Step } from "./run";
-import { triggerOf, whyOf } from "./why";
-import type { Experiment } from "./why";
+import { triggerOf, whyOf } from "./explain-outcome";
+import type { Experiment } from "./explain-outcome";
 
 const lessons: Record<Cause, Lesson> = {
   retryStorm: {

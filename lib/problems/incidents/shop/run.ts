@@ -6,7 +6,7 @@ import type { Random } from "../../../model/clients";
 import type { Millis } from "../../../protocol";
 import type { ServiceDesign, ServiceHandler } from "../../../service/design";
 import type { ServiceChange } from "../../../service/run/changes";
-import type { ServiceFault, ServiceScene } from "../../../service/scene";
+import type { ServiceFault, ServiceScene } from "../../../service/scenario";
 import { recordService } from "../../../service/simulate";
 import { createRandom } from "../../../sim/random";
 import type { slowShop } from "../complaints";

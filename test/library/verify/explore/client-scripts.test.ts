@@ -2,7 +2,7 @@
 import { always, explore } from "distlab";
 import type { AnyProtocol, Script, World } from "distlab";
 import { expect, test } from "vitest";
-import { collector, heardBy, notes } from "./tiny";
+import { collector, heardBy, notes } from "./small-protocols";
 
 function reachable(protocol: AnyProtocol, script: Script, read: (world: World) => string): string[] {
   const { seen, watch } = collector(read);

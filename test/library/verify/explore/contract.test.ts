@@ -5,7 +5,7 @@ import type { NodeId, Protocol } from "../../../../lib/protocol";
 import { byzantine, threePhaseCommit, twoGenerals, twoPhaseCommit } from "../../../../lib/protocols";
 import { snapshots } from "../../../../lib/trace/replay";
 import { checkContract, explore, knockOut } from "../../../../lib/verify/explore";
-import { heardBy, notes } from "./tiny";
+import { heardBy, notes } from "./small-protocols";
 
 describe("checkContract", () => {
   test("three-phase commit: without synchronous time, agreement dies", () => {

@@ -6,8 +6,8 @@ import { HandlerError } from "../../../../lib/step";
 import { snapshots } from "../../../../lib/trace/replay";
 import { explore, knockOut } from "../../../../lib/verify/explore";
 import type { Counterexample, ExploreModelOptions, ExploreOptions } from "../../../../lib/verify/explore";
-import { lonely, notes } from "./tiny";
-import type { Note } from "./tiny";
+import { lonely, notes } from "./small-protocols";
+import type { Note } from "./small-protocols";
 
 const quiet = notes([]);
 

@@ -4,8 +4,8 @@ import { always, nodeNames } from "../../../../lib/protocol";
 import type { Protocol, World } from "../../../../lib/protocol";
 import { explore } from "../../../../lib/verify/explore";
 import type { ExploreOptions } from "../../../../lib/verify/explore";
-import { careful, collector, heardBy, notes } from "./tiny";
-import type { Counted, Heard, Note } from "./tiny";
+import { careful, collector, heardBy, notes } from "./small-protocols";
+import type { Counted, Heard, Note } from "./small-protocols";
 
 /** Everything that B can hear. */
 function heard(texts: string, options: Omit<ExploreOptions, "protocol" | "properties">): readonly string[] {

@@ -4,7 +4,7 @@ import { always, canAlwaysReach, sometimes } from "../../../../lib/protocol";
 import type { Protocol, World } from "../../../../lib/protocol";
 import { twoPhaseCommit } from "../../../../lib/protocols";
 import { explore } from "../../../../lib/verify/explore";
-import { notes } from "./tiny";
+import { notes } from "./small-protocols";
 
 type State = { answered: boolean };
 

@@ -4,7 +4,7 @@ import type { Data, Operation } from "../../../../lib/protocol";
 import { createRandom } from "../../../../lib/sim/random";
 import { checkCausal } from "../../../../lib/verify/history/causal";
 import { Steps } from "../../../../lib/verify/history/effort";
-import { minimiseFailing } from "../../../../lib/verify/fewest";
+import { minimiseFailing } from "../../../../lib/verify/delta-debugging";
 import { checkLinearizable } from "../../../../lib/verify/history/linearizable";
 import type { DeterministicModel } from "../../../../lib/verify/history/model";
 import { models } from "../../../../lib/verify/history/models";

@@ -1,0 +1,199 @@
+/**
+ * Tells a failing run in its task's own words. No move is chosen by weight: only requests that changed nothing and are
+ * no part of the failure are left out, and the middle of what repeats.
+ */
+import { sameData } from "../../model/data";
+import type { Data } from "../../protocol";
+import { kindOf } from "../../step";
+import { truncate } from "../../text/truncate";
+import { briefData } from "../../trace/format-value";
+import type { StoryAction, Storyboard, StoryFrame } from "../evidence";
+import type { Links } from "./cuts";
+import { timeText } from "./frames";
+import { movesOf } from "./moves";
+import type { RunMove } from "./moves";
+import { fieldsOf } from "./annotations";
+import type { LabWords } from "./annotations";
+import type { StorySource } from "./storyboard";
+
+/** A move with its sentence. `skipped` counts the moves that are left out before it. */
+type Told = { readonly move: RunMove; readonly text: string; readonly skipped?: number };
+
+/** With more moves than `brief`, those that differ only in their numbers count as repeats. */
+const maxMoves = { brief: 24, all: 60 };
+/** Fewer repeats in a row than this are no loop, and may be what the harm needs. */
+const minSkipped = 8;
+/** A shorter time between two moves is not mentioned. */
+const longMs = 900;
+
+export function storyboardInWords(
+  source: StorySource,
+  words: LabWords,
+  showsTimes: boolean,
+  lastingCuts: Links,
+): Storyboard {
+  const allMoves = movesOf(source.steps, source.clients, source.kind === "stall", source.story.notes);
+  const moves = relevantMoves(withCutOffs(allMoves, lastingCuts), source, words);
+  const { retell = (text) => text } = words;
+  const told = shortened(
+    moves.flatMap((move) => {
+      const text = retell(move.note ?? textOf(move, words, source.clients), move, move.step);
+      return text === undefined ? [] : { move, text: truncate(text, 200) };
+    }),
+  );
+  const frames: StoryFrame[] = [];
+  const lastTasks = new Map<string, number>();
+  for (const [index, { move, text, skipped }] of told.entries()) {
+    const { kind, node, task, step, cause } = move;
+    const previous = told[index - 1]?.move;
+    const passedMs = showsTimes && previous && kind !== "timeout" ? step.first.at - previous.step.first.at : 0;
+    const origin = cause && ([source.frames.eventOf(cause[0]), `effect ${cause[1]}`] as const);
+    const action: StoryAction = { kind: kind === "crash" ? kind : "note", text, ...(origin && { origin }) };
+    const isFault = kind === "crash" || kind === "restart";
+    const isSameClient = previous && source.clients.has(node) && kindOf(previous.request) === kindOf(move.request);
+    const continues =
+      (isSameClient && !skipped) ||
+      (previous?.node === node && (previous.task === task || isFault) && !skipped && !move.lateAfter);
+    const request = moves.find((other) => other.kind === "request" && other.task === task);
+    const isResumed = request && kind !== "request" && lastTasks.get(node) !== task;
+    lastTasks.set(node, task);
+    const name = source.clients.has(node)
+      ? node.startsWith("client")
+        ? "A client"
+        : `The ${node.replace(/\d+$/, "")}`
+      : node;
+    const frame: Omit<StoryFrame, "event"> = continues
+      ? frames.pop()!
+      : {
+          step: frames.length + 1,
+          node,
+          title: isResumed ? `${name}, asked earlier to ${phraseOf(request, words)[0]}` : name,
+          actions: [],
+          cells: [],
+          isShort: true,
+          ...(skipped
+            ? { waits: [`${skipped} more moves like these`] }
+            : passedMs >= longMs && { when: `${timeText(passedMs)} later` }),
+        };
+    frames.push({ ...frame, event: origin?.[0] ?? source.frames.eventOf(step), actions: [...frame.actions, action] });
+  }
+  const hint = words.hint?.(moves);
+  return {
+    subject: "",
+    steps: source.steps.at(-1)!.number,
+    columns: [],
+    frames,
+    isInWords: true,
+    ...(hint && { hint }),
+  };
+}
+
+function withCutOffs(moves: readonly RunMove[], lastingCuts: Links): readonly RunMove[] {
+  const isCut = ({ node, peer }: RunMove): boolean =>
+    lastingCuts.some((link) => link.includes(node) && link.includes(peer));
+  return moves.map((move) => (move.isUnheard && isCut(move) ? { ...move, isCutOff: true } : move));
+}
+
+/** Leaves out the work on a request, unless it changes a service, or its answer or its silence is part of the failure. */
+function relevantMoves(
+  moves: readonly RunMove[],
+  { steps, kind, contradicts, about }: StorySource,
+  { independentBy = "" }: LabWords,
+): readonly RunMove[] {
+  const accepted = steps.filter(({ effects }) => effects.some((effect) => effect.kind === "complete"));
+  const isAccepted = (move: RunMove): boolean =>
+    move.kind === "answer" && accepted.some(({ sentIn }) => sentIn === move.step);
+  const idOf = ({ peer, request }: RunMove): string => `${peer} ${String(fieldsOf(request)["id"])}`;
+  const finished = new Set(moves.filter(isAccepted).map(idOf));
+  const last = steps.at(-1)!;
+  const matters = (move: RunMove): boolean => {
+    if (move.changes || (kind !== "stall" && (move.step === last || move.step === last.sentIn))) return true;
+    if (move.kind === "request") return kind === "stall" && !finished.has(idOf(move));
+    if (!isAccepted(move)) return false;
+    return contradicts
+      ? move.peer === contradicts.client &&
+          kindOf(move.request) === kindOf(contradicts.operation) &&
+          sameData(move.result, contradicts.result ?? null)
+      : Object.values(fieldsOf(move.request)).includes(about ?? null);
+  };
+  const isOpen = (task: number): boolean =>
+    moves.some((move) => move.task === task && move.kind === "request" && matters(move));
+  // One request that waits for an unreachable service is the whole failure.
+  const stuck = moves.find(({ isCutOff, task }) => isCutOff && isOpen(task));
+  const tasks = new Set((stuck ? [stuck] : moves.filter(matters)).map(({ task }) => task));
+  const subjectOf = ({ request }: RunMove): Data | undefined => fieldsOf(request)[independentBy];
+  if (about !== undefined && moves.some((move) => subjectOf(move) === about))
+    for (const move of moves) if (move.kind === "request" && subjectOf(move) !== about) tasks.delete(move.task);
+  const requests = new Set(moves.filter((move) => move.kind === "request").map(({ task }) => task));
+  const kept = moves.filter((move) => move.kind === "crash" || tasks.has(move.task) || !requests.has(move.task));
+  return kept.length === 0 ? moves : kept;
+}
+
+/** What a request asks for, and what its result means. An answer may send anything, so the words can fail. */
+function phraseOf({ peer, request, result }: RunMove, words: LabWords): readonly [string, (string | undefined)?] {
+  const { id: _id, kind, ...fields } = fieldsOf(request);
+  try {
+    const phrase = words.requests[String(kind)]!(fields as never, result as never, peer);
+    return typeof phrase === "string" ? [phrase] : phrase;
+  } catch {
+    return [`send ${String(kind)} ${valueText(fields)} to ${peer}`, result === null ? undefined : valueText(result)];
+  }
+}
+
+const valueText = (value: Data): string => briefData(value, 60);
+
+function textOf(move: RunMove, words: LabWords, clients: StorySource["clients"]): string {
+  const { kind, result, request, lateAfter, isUnawaited, step } = move;
+  if (kind === "crash" || kind === "restart") return kind === "crash" ? "crashes" : "restarts";
+  if (kind === "answer" && !clients.has(move.peer)) return "acknowledges it";
+  if (kind === "answer") return result === null ? "answers the client" : `answers ${valueText(result)}`;
+  const [phrase, meaning] = phraseOf(move, words);
+  if (kind === "request") return `is asked to ${phrase}`;
+  if (kind === "timeout")
+    return `stops waiting after ${timeText(step.timerSet!.ms)}${request === null ? "" : ` for its call to ${phrase}`}`;
+  if (move.isCutOff) return `tries to ${phrase}, but ${move.peer} has become unreachable, and no reply ever comes`;
+  if (kind === "open call")
+    return `tries to ${phrase}, ${move.isLost ? "but the request is lost" : "with no effect so far"}`;
+  const outcome = meaning === undefined ? "" : ` → ${meaning}`;
+  if (lateAfter) return `its call from before the ${lateAfter}, to ${phrase}, takes effect now${outcome}`;
+  const does = phrase.replace(
+    /^\w+/,
+    (verb) => `${verb.replace(/(?<![aeiou])y$/, "ie")}${/(?:s|ch|sh)$/.test(verb) ? "es" : "s"}`,
+  );
+  if (move.isReplyLate) return `${does}${outcome}, but gets no reply in time`;
+  return `${does}${outcome}${isUnawaited ? ", but answers without this reply" : move.isUnheard ? ", but never gets this reply" : ""}`;
+}
+
+/** Of the moves that one run of a handler repeats to no effect, keeps the first and the last. */
+function withoutRepeats(all: readonly Told[]): readonly Told[] {
+  const keyOf = ({ move, text }: Told): string =>
+    `${move.task} ${move.changes || move.kind === "crash" ? move.step.number : ""} ${text}`;
+  const groups = new Map<string, Told[]>();
+  for (const one of all) if (!groups.get(keyOf(one))?.push(one)) groups.set(keyOf(one), [one]);
+  const kept = all.filter((one) => [0, -1].some((end) => groups.get(keyOf(one))!.at(end) === one));
+  return kept.flatMap((one, index) => {
+    const group = groups.get(keyOf(one))!;
+    if (group.length <= 2) return one;
+    if (one === group[0]) return kept[index + 1] === group.at(-1) ? [] : one;
+    return { ...one, text: `${one.text}, ${group.length} times in all` };
+  });
+}
+
+function shortened(all: readonly Told[]): readonly Told[] {
+  const told = withoutRepeats(all);
+  if (told.length <= maxMoves.brief) return told;
+  const shape = ({ move, text }: Told): string =>
+    text.replaceAll(/\[.*?\]|\{.*?\}|\d+/g, "") + move.node.replace(/\d/g, "");
+  const shapes = told.map(shape);
+  // The first move of each shape stays, as do the moves around a crash, and those just before the harm.
+  const stays = told.map(
+    ({ move }, index) =>
+      shapes.indexOf(shapes[index]!) === index ||
+      move.lateAfter !== undefined ||
+      index >= told.length - maxMoves.brief / 2 ||
+      told.slice(Math.max(0, index - 5), index + 4).some((near) => near.move.kind === "crash"),
+  );
+  const gapAt = (index: number): number => stays.indexOf(true, index) - stays.lastIndexOf(true, index) - 1;
+  const kept = told.filter((_, index) => gapAt(index) < minSkipped).slice(-maxMoves.all);
+  return kept.map((one, index) => ({ ...one, skipped: told.indexOf(one) - told.indexOf(kept[index - 1]!) - 1 }));
+}

@@ -14,7 +14,7 @@ interface PlayableRun {
 }
 
 interface VerdictTableData {
-  /** The column headers. */
+  /** The column headers. A verdict that is shown alone has none. */
   readonly heads: readonly string[];
   /** For each column, whether it holds numbers. */
   readonly numeric: readonly boolean[];
@@ -88,48 +88,59 @@ function PlayableTable({ value, whatIf }: { value: VerdictTableData; whatIf: Wha
   const activeRun = runs.find(({ name }) => name === player);
   // The command "answer" scrolls to the player and focuses it.
   const play = ({ name }: PlayableRun): Promise<void> => whatIf.activatePlayer(name, { kind: "answer" });
-  const renderCell = (text: string, row: number, column: number): JSX.Element => {
+  const isAlone = headers.length === 0;
+  const renderText = (text: string, row: number, column: number): JSX.Element | string => {
     const run = runs.find((item) => item.row === row && item.column === column);
-    const label = `${cells[row]![0]}, ${headers[column]}: ${text}. Play this run`;
+    if (!run) return text;
+    const place = isAlone ? "" : `${cells[row]![0]}, ${headers[column]}: `;
     return (
-      <td key={column} class={numeric[column] ? "number" : classBySymbol[text.charAt(0)]}>
-        {run ? (
-          <button
-            type="button"
-            aria-label={label}
-            aria-pressed={run === activeRun}
-            onClick={whileWorking(() => play(run))}
-          >
-            {text}
-          </button>
-        ) : (
-          text
-        )}
-      </td>
+      <button
+        type="button"
+        aria-label={`${place}${text}. Play this run`}
+        aria-pressed={run === activeRun}
+        onClick={whileWorking(() => play(run))}
+      >
+        {text}
+      </button>
     );
   };
+  const renderCell = (text: string, row: number, column: number): JSX.Element => (
+    <td key={column} class={numeric[column] ? "number" : classBySymbol[text.charAt(0)]}>
+      {renderText(text, row, column)}
+    </td>
+  );
+  const renderLine = (text = ""): JSX.Element => (
+    <p class="verdicts-line">
+      <span class={classBySymbol[text.charAt(0)]}>{renderText(text, 0, 0)}</span>
+      {runs.length > 0 && !activeRun ? <span class="verdicts-invitation">Click it to play the run.</span> : null}
+    </p>
+  );
   return (
     <div class="verdicts">
       {activeRun ? null : <WhatIfStatus whatIf={whatIf} />}
-      <div class="verdicts-frame">
-        <table>
-          {caption === "" ? null : <caption>{caption}</caption>}
-          <thead>
-            <tr>
-              {headers.map((header, column) => (
-                <th key={column} scope="col" class={numeric[column] ? "number" : undefined}>
-                  {header}
-                </th>
+      {isAlone ? (
+        renderLine(cells[0]?.[0])
+      ) : (
+        <div class="verdicts-frame">
+          <table>
+            {caption === "" ? null : <caption>{caption}</caption>}
+            <thead>
+              <tr>
+                {headers.map((header, column) => (
+                  <th key={column} scope="col" class={numeric[column] ? "number" : undefined}>
+                    {header}
+                  </th>
+                ))}
+              </tr>
+            </thead>
+            <tbody>
+              {cells.map((texts, row) => (
+                <tr key={row}>{texts.map((text, column) => renderCell(text, row, column))}</tr>
               ))}
-            </tr>
-          </thead>
-          <tbody>
-            {cells.map((texts, row) => (
-              <tr key={row}>{texts.map((text, column) => renderCell(text, row, column))}</tr>
-            ))}
-          </tbody>
-        </table>
-      </div>
+            </tbody>
+          </table>
+        </div>
+      )}
       {notes.map((note) => (
         <Note key={note} text={note} />
       ))}
@@ -137,7 +148,7 @@ function PlayableTable({ value, whatIf }: { value: VerdictTableData; whatIf: Wha
         <EagerRenderContext.Provider value>
           <PlayerOutput key={activeRun.name} value={model} run={{ player: activeRun.name, whatIf }} />
         </EagerRenderContext.Provider>
-      ) : runs.length === 0 ? null : (
+      ) : runs.length === 0 || isAlone ? null : (
         <p class="verdicts-invitation">Click an underlined verdict to play its run.</p>
       )}
     </div>

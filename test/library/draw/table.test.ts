@@ -97,6 +97,14 @@ describe("a table of verdicts", () => {
     expect(recentRun(runs[0]!.name)?.run).toBe(run);
   });
 
+  test.each([true, false])("a verdict (%s) alone is one line, and its run opens with its narrator", (holds) => {
+    const narrator = { step: () => undefined, ending: () => "Done." };
+    const bundle = verdict(holds, { text: "<b>", run, narrator }).toMimeBundle();
+    expect(bundle["text/html"]).toMatch(/^<p [^>]*>[✓✗] &lt;b&gt;<\/p>$/);
+    const { runs } = bundle["application/vnd.distlab.table+json"] as { runs: { name: string }[] };
+    expect(recentRun(runs[0]!.name)).toEqual({ run, options: { narrator } });
+  });
+
   test("refuses what is no verdict or no run", () => {
     expect(() => verdict("yes" as never)).toThrow(/holds is .*yes.*true or false/);
     expect(() => verdict(false, { run: {} as never })).toThrow(/run is .*a run of simulate/);

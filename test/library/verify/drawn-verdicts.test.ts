@@ -204,3 +204,11 @@ test("a null that the test of endings cannot read is wrong", () => {
   const expected = (row: { count: number } | null): boolean => row!.count === 1;
   expect(String(verdictTable(ends, { expected }))).toMatch(/null +✗ wrong/);
 });
+
+test("a listed result that no run has is named beside the tick", () => {
+  const ends = endings(system, {}, (states) => states.db.count);
+  expect(String(verdictTable(ends, { expected: [1] }))).toContain("✓ every ending is right\n");
+  expect(String(verdictTable(ends, { expected: [0, 1] }))).toContain("✓ every ending is right · ? not reached: “0”\n");
+  const crashes = crashEverywhere(system, "ann", (states) => states.db.count > 0);
+  expect(String(verdictTable(crashes, { expected: [true, false] }))).toMatch(/✓ holds at .* not reached: “false”/);
+});

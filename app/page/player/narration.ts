@@ -2,7 +2,7 @@
  * The parts that a narrated player adds around its drawing: the rules and the sentence above it, and Back, Next and the
  * thing to try below it. It knows at which stop the player waits, and paces the way to the next one.
  */
-import { splitAtNames, type Stop } from "../../../lib/draw/narration/model";
+import { splitAtBrokenRule, splitAtNames, type Stop } from "../../../lib/draw/narration/model";
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { html } from "../../../lib/draw/player/view/dom";
 import { setLive } from "../../../lib/draw/player/view/live";
@@ -155,10 +155,14 @@ export class Story {
     if (this.actions.isChangeable) this.tryIt.show(model, stop !== undefined && stop === stops.at(-1));
   }
 
-  #wordsOf({ text, lanes }: Stop): readonly (Node | string)[] {
+  #wordsOf(stop: Stop): readonly (Node | string)[] {
     const { narration } = this.#model;
-    return splitAtNames(text, narration!.names).map(({ text: part, lane }) =>
-      lanes.includes(lane) ? html("b", { style: `color:var(--dl-${machineColour(this.#model, lane)})` }, part) : part,
+    const [facts, rule] = splitAtBrokenRule(stop);
+    const words = splitAtNames(facts, narration!.names).map(({ text: part, lane }) =>
+      stop.lanes.includes(lane)
+        ? html("b", { style: `color:var(--dl-${machineColour(this.#model, lane)})` }, part)
+        : part,
     );
+    return rule === "" ? words : [...words, html("b", { style: "color:var(--dl-bad)" }, rule)];
   }
 }

@@ -153,9 +153,10 @@ export function narratedModelOf(run: Traced, plan: Plan, first: number, options:
     return { step: stepOf(model, event), at, text, lanes: [...new Set(lanes)].filter((lane) => lane >= 0), arrows };
   };
   const stops = told
-    ? told.stops.map(({ moment: { event, at }, messages = [], ...said }) =>
-        toStop({ ...said, event, messages: messages.map(({ id }) => id) }, at),
-      )
+    ? told.stops.map(({ moment: { event, at }, messages = [], ...said }) => ({
+        ...toStop({ ...said, event, messages: messages.map(({ id }) => id) }, at),
+        ...(said.brokenRule ? { ruleBreaker: plan.nodes.indexOf(said.step?.node ?? "") } : {}),
+      }))
     : options.stops!.map((stop) =>
         toStop({ ...stop, event: lastEventOfStep(run, stop.event) }, run.trace.events[stop.event]!.at),
       );

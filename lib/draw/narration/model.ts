@@ -9,6 +9,16 @@ export interface Stop {
   /** The nodes and the diagram's arrows that stand out. */
   readonly lanes: readonly number[];
   readonly arrows: readonly number[];
+  /** Set if the step breaks a rule: the lane of its node, or -1. */
+  readonly ruleBreaker?: number;
+}
+
+export const brokenRuleMark = "✗ Broken rule: ";
+
+/** A stop's text in two parts: what happens, and the rule that this breaks. The second may be empty. */
+export function splitAtBrokenRule({ text, ruleBreaker }: Stop): readonly [facts: string, rule: string] {
+  const start = ruleBreaker === undefined ? -1 : text.lastIndexOf(brokenRuleMark);
+  return start < 0 ? [text, ""] : [text.slice(0, start), text.slice(start)];
 }
 
 /** A Raft server's log. An entry without a command has an empty text. */

@@ -6,7 +6,7 @@ import type { Traced } from "../../trace/replay";
 import { headlineOf } from "../player/log";
 import type { NarratedMoment, NarratedStep, Narrator, Sentence } from "./narrator";
 import { changesInFlight } from "./in-flight";
-import { actionWords } from "./model";
+import { actionWords, brokenRuleMark } from "./model";
 import { pendingAt } from "./settled";
 import { attempt, StepReader } from "./steps";
 import { tell } from "./tell";
@@ -79,7 +79,7 @@ function toSentence(said: Sentence | string): Sentence {
   if (!Array.isArray(messages) || !messages.every((one) => typeof one?.id === "number"))
     throw new OptionError("messages", messages, "a list of the run's messages");
   const facts = text.trim().replace(/(?<=^|\w\w\. )[a-z]/g, (letter) => letter.toUpperCase());
-  return { ...sentence, text: sentence.brokenRule ? `${facts} ✗ Broken rule: ${sentence.brokenRule}.` : facts };
+  return { ...sentence, text: sentence.brokenRule ? `${facts} ${brokenRuleMark}${sentence.brokenRule}.` : facts };
 }
 
 /** A node that crashes within a step has no state after it. The crash is the next step. */

@@ -98,6 +98,17 @@ function paintNode(
   );
 }
 
+/** A red ring with a label, around the machine that breaks a rule. */
+function paintBrokenRule(box: Box): Shape {
+  const text = "✗ broken rule";
+  return element(
+    "g",
+    { "data-broken-rule": "", "pointer-events": "none" },
+    element("rect", { ...stroked("bad"), ...pill(box, 8), fill: "none", "stroke-width": 3 }),
+    paintLabel(text, { x: box.x, y: box.y - box.height / 2 - 6, ...labelSize(text) }, "bad", true),
+  );
+}
+
 const paintWall = (line: Shape, labelAt: Spot): Shape =>
   element("g", { "data-wall": "" }, line, paintLabel("cut", { ...labelAt, ...labelSize("cut") }, "bad"));
 
@@ -293,6 +304,7 @@ export function paintNarrated(
           stop?.lanes.includes(lane) === true,
         ),
       ),
+      ...layout.boxes.filter((_, lane) => lane === stop?.ruleBreaker).map(paintBrokenRule),
       ...notes,
       ...paintLogGrid(model, position.index, layout),
       ...messages.flatMap(({ words }) => words ?? []),

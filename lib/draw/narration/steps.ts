@@ -79,6 +79,7 @@ export class StepReader {
   /** The steps up to a time. */
   *steps(until: number): Generator<NarratedStep> {
     const { events } = this.run.trace;
+    const lastCrashByNode = new Map(events.flatMap((one, index) => (one.kind === "crash" ? [[one.node, index]] : [])));
     let before = this.moment();
     while (this.nextEvent < events.length && events[this.nextEvent]!.at <= until) {
       const first = this.nextEvent;
@@ -93,7 +94,9 @@ export class StepReader {
         events.slice(first, this.nextEvent).flatMap((other, offset) => (other.kind === kind ? first + offset : []));
       const sent = indicesOf("send").map((index) => this.messages[index]!);
       const received = event.kind === "deliver" ? this.messages[first] : undefined;
-      if (event.kind !== "lose") yield { event, node, isStart, before, after, received, lost: undefined, fired, sent };
+      const crashesLater = (lastCrashByNode.get(node) ?? -1) >= first;
+      if (event.kind !== "lose")
+        yield { event, node, isStart, before, after, received, lost: undefined, fired, sent, crashesLater };
       const loss = { node: "", isStart: false, before: after, after, received: undefined, fired: undefined, sent: [] };
       for (const index of indicesOf("lose")) yield { ...loss, event: events[index]!, lost: this.messages[index] };
       before = fired ? this.moment() : after;

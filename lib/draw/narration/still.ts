@@ -10,6 +10,7 @@ import { weightOf } from "../space/items";
 import { drawnColours, filled, stroked } from "../theme";
 import { timeText } from "../words";
 import type { NarratedModel } from "./facts";
+import { splitAtBrokenRule } from "./model";
 import type { Stop } from "./model";
 import { paintStraightArrow } from "./paint";
 import { machineColour, messageStyle, tokenOf } from "./values";
@@ -101,7 +102,9 @@ export function renderStops(model: NarratedModel, until: number): MachinesSnapsh
   ];
   shapes.push(...paintLegend(model, textLeft, top - 7));
   for (const [index, stop] of stops.entries()) {
-    const lines = wrapped(stop.text, width - textLeft - 12, 13);
+    const [facts, rule] = splitAtBrokenRule(stop);
+    const factLines = wrapped(facts.trimEnd(), width - textLeft - 12, 13);
+    const lines = rule === "" ? factLines : [...factLines, ...wrapped(rule, width - textLeft - 12, 13)];
     const height = Math.max(18 * lines.length + 14, 8 * stop.arrows.length + 26);
     const letters = { ...filled("ink"), "font-size": 13.5 };
     shapes.push(
@@ -113,7 +116,10 @@ export function renderStops(model: NarratedModel, until: number): MachinesSnapsh
         { ...letters, ...fontStyles.strong, x: textLeft - 8, y: top + 19, "text-anchor": "end" },
         `${index + 1}.`,
       ),
-      ...lines.map((line, row) => element("text", { ...letters, x: textLeft, y: top + 19 + 18 * row }, line)),
+      ...lines.map((line, row) => {
+        const colour = filled(row < factLines.length ? "ink" : "bad");
+        return element("text", { ...letters, ...colour, x: textLeft, y: top + 19 + 18 * row }, line);
+      }),
     );
     top += height;
   }

@@ -78,7 +78,7 @@ function addressed(messages: readonly NarratedMessage[], { name, label }: Moment
 }
 
 /** A sequential node gives up on calls, or repeats one, because a timer has run out. */
-function timeout({ event, node, before, after, sent }: Step): Sentence | undefined {
+function timeout({ event, node, before, after, sent, fired }: Step): Sentence | undefined {
   if (event.kind !== "timer") return undefined;
   const isRetry = event.timer.startsWith("retry");
   const calls = before
@@ -86,7 +86,9 @@ function timeout({ event, node, before, after, sent }: Step): Sentence | undefin
     .filter((one) => (isRetry ? one.message.id === sent[0]?.message.id : !after.calls(node).includes(one)));
   if (calls.length === 0) return undefined;
   const waitedMs = Math.round(event.at - Math.max(...calls.map(({ at }) => at)));
-  const silence = `${after.name(node)} has had no answer from ${list(calls.map(({ to }) => after.name(to)))} for ${waitedMs} ms`;
+  // The steps of the model checker take no time, and only a simulation knows its timers.
+  const duration = fired ? ` for ${waitedMs} ms` : "";
+  const silence = `${after.name(node)} has had no answer from ${list(calls.map(({ to }) => after.name(to)))}${duration}`;
   if (isRetry)
     return { text: `${silence}, so it sends “${after.label(calls[0]!)}” again.`, once: `retry ${calls[0]!.id}` };
   const then = sent.length > 0 ? ` and sends ${addressed(sent, after)}` : "";

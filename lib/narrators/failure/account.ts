@@ -5,14 +5,18 @@
 import type { NarratedMessage, NarratedMoment, NarratedStep, Narrator, Sentence } from "../../draw/narration/narrator";
 import { tell } from "../../draw/narration/tell";
 import type { NodeId } from "../../protocol";
+import type { TraceEvent } from "../../trace/trace";
 
 export type Messages = readonly NarratedMessage[];
 
 /** A sentence about what a node did, with the rule that this breaks, if any. */
-export type Remark = string | { readonly fact: string; readonly rule: string };
+export type Remark = string | { readonly fact: string; readonly rule?: string; readonly needsCrash?: true };
 export type Remarks = Generator<Remark, void>;
 
 export const breach = (fact: string, rule: string): Remark => ({ fact, rule });
+
+/** Says that something is not on the node's disk. Unless the node crashes later, that is no cause, and is not told. */
+export const unsaved = (fact: string): Remark => ({ fact, needsCrash: true });
 
 /** A step of one node's handler. */
 export interface Act extends NarratedStep {
@@ -54,17 +58,18 @@ function actOf(step: NarratedStep, isWhole: boolean): Act {
   };
 }
 
-function sentenceOf(remarks: readonly Remark[], { received, sent }: NarratedStep): Sentence | null {
+function sentenceOf(all: readonly Remark[], { received, sent, crashesLater }: NarratedStep): Sentence | null {
+  const remarks = all.filter((remark) => crashesLater || typeof remark === "string" || !remark.needsCrash);
   if (remarks.length === 0) return null;
   const facts = remarks.map((remark) => (typeof remark === "string" ? remark : remark.fact));
-  const [brokenRule] = remarks.flatMap((remark) => (typeof remark === "string" ? [] : remark.rule));
+  const [brokenRule] = remarks.flatMap((remark) => (typeof remark === "string" ? [] : (remark.rule ?? [])));
   // Beside an acknowledgement, a leader's next entry would look like the one that was acknowledged.
   const drawn = sent.filter(({ message }) => received?.message.kind !== "AppendEntriesReply" || !message.entries);
   return { text: facts.join(" "), brokenRule, messages: received ? [received, ...drawn] : drawn };
 }
 
 /** A step that a crash cuts short is not offered to narrators, so it is told with the crash. */
-function tellCrash(step: NarratedStep, account: Account): Sentence | null | undefined {
+export function actCutShort(step: NarratedStep): (Act & { readonly effects: readonly TraceEvent[] }) | undefined {
   const { node, after } = step;
   const own = after.events.filter((event) => "node" in event && event.node === node);
   const first = own.findLastIndex(({ kind }) => kind === "deliver" || kind === "timer" || kind === "start");
@@ -73,7 +78,13 @@ function tellCrash(step: NarratedStep, account: Account): Sentence | null | unde
   const effects = own.slice(first);
   const sent = after.sent().filter(({ id }) => effects.some((one) => one.kind === "send" && one.id === id));
   const received = event.kind === "deliver" ? after.delivered().findLast(({ to }) => to === node) : undefined;
-  const act = actOf({ ...step, event, sent, received }, false);
+  return { ...actOf({ ...step, event, sent, received }, false), effects };
+}
+
+function tellCrash(step: NarratedStep, account: Account): Sentence | null | undefined {
+  const act = actCutShort(step);
+  if (!act) return undefined;
+  const { node, after, event, sent, received, effects } = act;
   const kinds = effects.map(({ kind }) => kind);
   const order = kinds.lastIndexOf("save") < kinds.indexOf("send") ? "before" : "after";
   const write =
@@ -90,7 +101,7 @@ function tellCrash(step: NarratedStep, account: Account): Sentence | null | unde
 }
 
 function tellStep(step: NarratedStep, account: Account): ReturnType<Narrator["step"]> {
-  const { event, node, after } = step;
+  const { event, after } = step;
   if (step.isStart) return account.opening(after);
   switch (event.kind) {
     case "start":
@@ -101,6 +112,15 @@ function tellStep(step: NarratedStep, account: Account): ReturnType<Narrator["st
     }
     case "crash":
       return tellCrash(step, account);
+    default:
+      return tellFault(step);
+  }
+}
+
+/** An event that is neither a handler's step nor a crash. */
+export function tellFault(step: NarratedStep): ReturnType<Narrator["step"]> {
+  const { event, node, after } = step;
+  switch (event.kind) {
     case "lose":
       return tell.loss(step);
     case "condition":
@@ -112,15 +132,15 @@ function tellStep(step: NarratedStep, account: Account): ReturnType<Narrator["st
   }
 }
 
-function ending(end: NarratedMoment, account: Account): string {
+export function ending(end: NarratedMoment, standing: Account["standing"]): string {
   const failure = end.events.find(({ kind }) => kind === "violation");
-  if (failure?.kind !== "violation" || failure.property === undefined) return account.standing(end);
+  if (failure?.kind !== "violation" || failure.property === undefined) return standing(end);
   const { property, reason, isGoal } = failure;
-  const facts = reason === undefined ? account.standing(end).trim() : `${reason.replace(/\.$/, "")}.`;
+  const facts = reason === undefined ? standing(end).trim() : `${reason.replace(/\.$/, "")}.`;
   return `${facts} ${isGoal ? `The goal “${property}” is not reached.` : `The property “${property}” fails.`}`;
 }
 
 export function narratorFrom(account: Account): Narrator {
-  const { opening: _opening, remarks: _remarks, standing: _standing, ...look } = account;
-  return { ...look, step: (step) => tellStep(step, account), ending: (end) => ending(end, account) };
+  const { opening: _opening, remarks: _remarks, standing, ...look } = account;
+  return { ...look, step: (step) => tellStep(step, account), ending: (end) => ending(end, standing) };
 }

@@ -6,7 +6,7 @@ import type { Ballot } from "../../protocols/paxos/paxos";
 import { acceptancesOf, ballotText, begins, inBallot, isMajority, paxosNarrator } from "../paxos";
 import { proposalText, stateOf, valueText } from "../paxos";
 import type { Proposal } from "../paxos";
-import { breach, sendersOf, shareText, textOf } from "./account";
+import { breach, sendersOf, shareText, textOf, unsaved } from "./account";
 import type { Account, Act, Messages, Remarks } from "./account";
 
 const { list } = tell;
@@ -49,7 +49,7 @@ function* promises(act: Act, ballot: Ballot, report: Proposal | null): Remarks {
   if (!isWhole) return;
   if (compareBallots(stateOf(after, node).acceptor.promised, ballot) < 0) {
     if (!bond) yield breach("It does not record this promise.", "an acceptor remembers what it promises");
-  } else if (compareBallots(diskOf(act).promised ?? null, ballot) < 0) yield "The promise is not on its disk.";
+  } else if (compareBallots(diskOf(act).promised ?? null, ballot) < 0) yield unsaved("The promise is not on its disk.");
 }
 
 function* proposes({ node, after, heard, sentEarlier, received }: Act, proposal: Proposal): Remarks {
@@ -99,7 +99,7 @@ function* accepts(act: Act, proposal: Proposal): Remarks {
   const { accepted, promised } = stateOf(after, node).acceptor;
   if (isWhole && !isSame(accepted, proposal))
     yield breach(`But its own record shows ${reportText(accepted)}.`, "an acceptor remembers what it last accepted");
-  else if (isWhole && !isSame(diskOf(act).accepted, proposal)) yield "This is not on its disk.";
+  else if (isWhole && !isSame(diskOf(act).accepted, proposal)) yield unsaved("This is not on its disk.");
   if (isWhole && compareBallots(promised, proposal.ballot) < 0)
     yield breach(
       `Its record shows ${promised ? `a promise for the lower ballot ${ballotText(promised)}` : "no promise"}.`,

@@ -7,7 +7,7 @@ import type { LogEnd } from "../../protocols/raft/raft";
 import type { RaftState } from "../../protocols/raft/types";
 import { entryAt, lastIndex } from "../../structures/log";
 import { leadersIn, raftElectionNarrator, serversOf } from "../raft-election";
-import { breach, sendersOf, shareText, textOf } from "./account";
+import { breach, sendersOf, shareText, textOf, unsaved } from "./account";
 import type { Account, Act, Remarks } from "./account";
 
 const { list } = tell;
@@ -75,7 +75,7 @@ function* answers(act: Act, { from, message: request }: NarratedMessage, isGrant
   const disk = Object(after.saved[node]);
   if (stateOf(after, node).votedFor !== from)
     yield breach("It does not record this vote.", "a server remembers its vote");
-  else if (disk.votedFor !== from || disk.currentTerm !== term) yield "The vote is not on its disk.";
+  else if (disk.votedFor !== from || disk.currentTerm !== term) yield unsaved("The vote is not on its disk.");
 }
 
 function* wins({ node, before, after, heard }: Act): Remarks {

@@ -10,7 +10,7 @@ import type { RaftState } from "../../protocols/raft/types";
 import { entriesFrom, entryAt, lastIndex } from "../../structures/log";
 import { serversOf } from "../raft-election";
 import { operationText, raftLogNarrator } from "../raft-log";
-import { breach, sendersOf, shareText } from "./account";
+import { breach, sendersOf, shareText, unsaved } from "./account";
 import type { Account, Act, Remarks } from "./account";
 import { durability, electionAccount, stateOf, termAt } from "./raft-election";
 
@@ -62,7 +62,7 @@ function* acknowledges({ node, after }: Act, request: AppendEntries, matchIndex:
       "a follower stores each entry at its index, in place of a conflicting one, before it acknowledges it",
     );
   } else if (missingFrom(Object(after.saved[node]), offered).length > 0)
-    yield `${node} acknowledges what is not on its disk.`;
+    yield unsaved(`${node} acknowledges what is not on its disk.`);
   if (matchIndex > lastNew)
     yield breach(
       `${node} reports a match up to index ${matchIndex}, although the request reaches only index ${lastNew}.`,
@@ -137,7 +137,7 @@ function* writes({ node, before, after }: Act): Remarks {
       yield breach(`It is a ${now.role}.`, "only a leader adds entries");
     else if (entry.term !== now.currentTerm)
       yield breach(`But it leads term ${now.currentTerm}.`, "a new entry carries its leader's term");
-    if (!has(Object(after.saved[node]), entry)) yield "The entry is not on its disk.";
+    if (!has(Object(after.saved[node]), entry)) yield unsaved("The entry is not on its disk.");
   }
 }
 

@@ -3,7 +3,7 @@ import type { NarratedMoment } from "../../draw/narration/narrator";
 import { tell } from "../../draw/narration/tell";
 import { isOutcome } from "../../protocols/commit/atomic-commitment";
 import { coordinatorOf, participantsOf, phaseOf, recordOf, twoPhaseCommitNarrator } from "../two-phase-commit";
-import { breach, sendersOf } from "./account";
+import { breach, sendersOf, unsaved } from "./account";
 import type { Account, Act, Remarks } from "./account";
 
 const { list } = tell;
@@ -25,7 +25,7 @@ function* votes(act: Act, yes: boolean): Remarks {
     yield breach("But it has aborted.", "a participant that has aborted votes no");
   else if (isWhole && phase === "working")
     yield breach("It does not record that it is prepared.", "a participant remembers its yes");
-  else if (isWhole && recordOf(after, node) === "nothing") yield "The vote is not on its disk.";
+  else if (isWhole && recordOf(after, node) === "nothing") yield unsaved("The vote is not on its disk.");
 }
 
 function* finishes(act: Act, outcome: string): Remarks {
@@ -48,7 +48,7 @@ function* finishes(act: Act, outcome: string): Remarks {
     );
   else yield `${subject} aborts, as it may without having voted yes.`;
   if (isOutcome(was)) yield breach(`It had already ${pastOf(was)}.`, "a decision is final");
-  if (event.kind !== "start" && recordOf(after, node) !== outcome) yield "This is not on its disk.";
+  if (event.kind !== "start" && recordOf(after, node) !== outcome) yield unsaved("This is not on its disk.");
 }
 
 function* participantRestarts(act: Act): Remarks {
@@ -116,7 +116,7 @@ function* announces(act: Act, outcome: string): Remarks {
     const gaps = missing.map((one) => `${votersOf(false).includes(one) ? "a no" : "no vote"} from ${one}`);
     yield breach(`Yet it has ${list(gaps)}.`, "the coordinator commits only after a yes from every participant");
   }
-  if (isNew && recordOf(after, node) !== outcome) yield "The decision is not on its disk.";
+  if (isNew && recordOf(after, node) !== outcome) yield unsaved("The decision is not on its disk.");
   else if (isWhole && isOutcome(phaseOf(after, node)) && phaseOf(after, node) !== outcome)
     yield breach(`Its own decision is “${phaseOf(after, node)}”.`, "the coordinator sends only what it has decided");
 }

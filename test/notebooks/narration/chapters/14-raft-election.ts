@@ -120,6 +120,10 @@ export const story: Story = {
         state(node).role !== "leader",
     ],
     [
+      /(?:In the end, )?(\w) leads term (\d+)\./,
+      (seen, node, term) => leads(seen, node, term) && peers(seen, node) === sizeOf(seen) - 1,
+    ],
+    [
       /(?:In the end, )?(\w) leads term (\d+), but is paused\./,
       (seen, node, term) => leads(seen, node, term) && seen.isPaused(node),
     ],

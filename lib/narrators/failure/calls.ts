@@ -1,0 +1,74 @@
+/** Tells a failing run of sequential code and services: each call with its arguments, its result and what it changed. */
+import type { NarratedMoment, NarratedStep, Narrator } from "../../draw/narration/narrator";
+import { tell } from "../../draw/narration/tell";
+import { formatCompactData, splitCamelCase } from "../../draw/words";
+import { sameData } from "../../model/data";
+import { ownFields } from "../../model/own-fields";
+import type { Data, NodeId } from "../../protocol";
+import type { CallRequest } from "../../sequential/messages";
+import { truncate } from "../../text/truncate";
+import { actCutShort, ending, tellFault } from "./account";
+
+type Field = readonly [name: string, value: Data];
+
+const fieldsOf = ({ states }: NarratedMoment, node: NodeId): readonly Field[] =>
+  Object.entries(Object(ownFields(states[node])));
+
+const valueText = (value: Data | undefined): string => formatCompactData(value ?? "null", 60);
+
+const fieldsText = (fields: readonly Field[]): string =>
+  tell.list(fields.map(([name, value]) => `${splitCamelCase(name)} = ${valueText(value)}`));
+
+/** What a step has changed in the node's own fields. */
+function changes({ node, before, after }: NarratedStep): string | undefined {
+  const earlier = new Map(fieldsOf(before, node));
+  const changed = fieldsOf(after, node).filter(([name, value]) => !sameData(earlier.get(name), value));
+  return changed.length > 0 ? `Now ${node} has ${fieldsText(changed)}.` : undefined;
+}
+
+function lateReply({ node, before, received }: NarratedStep): string | undefined {
+  if (!received?.request || before.calls(node).some(({ message }) => message.id === received.message.id))
+    return undefined;
+  return "It is not waiting for this answer.";
+}
+
+function tellStep(step: NarratedStep): ReturnType<Narrator["step"]> {
+  const { event, node } = step;
+  if (step.isStart) return tell.call(step);
+  if (event.kind === "crash") {
+    const act = actCutShort(step);
+    // A node that is down waits for no call, which must not be told as a timeout.
+    const done = act && tell.call({ ...act, event });
+    if (!done) return undefined;
+    const restart = act.event.kind === "start" && act.event.at > 0 ? `${node} restarts. ` : "";
+    return {
+      text: `${restart}${done.text} Within this step, ${node} crashes.`,
+      messages: [act.received ?? [], act.sent].flat(),
+    };
+  }
+  if (event.kind !== "start" && event.kind !== "deliver" && event.kind !== "timer") return tellFault(step);
+  const call = tell.call(step);
+  const text = [tell.fault(step)?.text, call?.text, lateReply(step), changes(step)].filter(Boolean).join(" ");
+  return text === "" ? null : { ...call, text };
+}
+
+function standing(end: NarratedMoment): string {
+  const facts = end.nodes.flatMap((node) => {
+    if (end.isDown(node)) return `${node} is down`;
+    const fields = fieldsOf(end, node);
+    return fields.length > 0 ? `${node} has ${fieldsText(fields)}` : [];
+  });
+  return facts.length > 0 ? `In the end, ${facts.join("; ")}.` : tell.waiting(end);
+}
+
+/** A call's kind with its arguments, or a reply's result: `finish abort`, `save count 2`, `yes`. */
+function label({ kind, id: _id, ...fields }: CallRequest): string {
+  const values = Object.values(fields).map((value) => {
+    const isRecord = typeof value === "object" && value !== null && !Array.isArray(value);
+    const parts = isRecord ? Object.entries(value).map(([name, part]) => `${name} ${valueText(part)}`) : [];
+    return parts.join(", ") || valueText(value);
+  });
+  return truncate((kind === "ok" && values.length > 0 ? values : [kind, ...values]).join(" "), 44);
+}
+
+export const callsNarrator: Narrator = { step: tellStep, label, ending: (end) => ending(end, standing) };

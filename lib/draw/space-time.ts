@@ -18,7 +18,7 @@ import { layoutOf } from "./space/coordinates";
 import type { Story } from "./space/items";
 import { storyOf, within } from "./space/items";
 import { eventsOf, textOf } from "./space/text";
-import { valuesLabel, withoutHidden, withValues } from "./space/values";
+import { valuesLabel, withoutHidden, withTimerLabels, withValues } from "./space/values";
 import { shortMessageLabel, list, number } from "./words";
 import type { SpaceTimeOptions } from "./space/options";
 
@@ -35,6 +35,7 @@ const spaceTimeOptions = {
   maxEvents: option.any<number>().by(checkWithin, 1, 100_000),
   part: unchecked.where((part) => part === "beginning" || part === "end", "beginning or end").optional(),
   label: unchecked,
+  timerLabel: option.that((label) => typeof label === "function", "a function of a timer's name").optional(),
   values: option
     .that((values) => typeof values === "boolean" || Array.isArray(values), "true, or a list of fields")
     .optional(),
@@ -80,7 +81,8 @@ export function spaceTime(run: Traced, options: SpaceTimeOptions & RunMeaning = 
 export function planOf(run: Traced, options: SpaceTimeOptions): Plan {
   checkArguments(run, options);
   const { values = false, hide = values === false ? undefined : ["id"] } = options;
-  const story = hide ? withoutHidden(storyOf(run), hide) : storyOf(run);
+  const visible = hide ? withoutHidden(storyOf(run), hide) : storyOf(run);
+  const story = options.timerLabel ? withTimerLabels(visible, options.timerLabel) : visible;
   const nodes = options.nodes ?? story.nodes;
   const window = {
     from: Math.max(story.from, options.window?.fromMs ?? story.from),

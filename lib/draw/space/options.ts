@@ -22,6 +22,8 @@ export interface SpaceTimeOptions {
   readonly part?: "beginning" | "end";
   /** A message's label; an empty string omits it. Default: its kind, with its value if that is one word. */
   readonly label?: (message: Untyped) => string;
+  /** The label of a timer that fires. Default: its name. */
+  readonly timerLabel?: (timer: string) => string;
   /**
    * Fields of the nodes' views to write beside their lines whenever they change: `["count", "broker.committed"]`, or
    * true for all. Messages are then labelled with all their values; `[]` does only that. Default: none.

@@ -14,6 +14,12 @@ type Fields = { readonly [field: string]: Data };
 const isRecord = (value: Data | undefined): value is Fields =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
+/** Replaces the name of each timer that fires by its label. */
+export const withTimerLabels = (story: Story, label: (timer: string) => string): Story => ({
+  ...story,
+  marks: story.marks.map((mark) => (mark.kind === "timer" ? { ...mark, text: label(mark.text) } : mark)),
+});
+
 /** Removes the messages, timers and message fields whose names are in `hide`. */
 export function withoutHidden(story: Story, hide: readonly string[]): Story {
   const stripFields = (message: Data): Data => {

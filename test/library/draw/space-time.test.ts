@@ -382,3 +382,8 @@ test("an arrow that a window cuts at both ends shows the way that the message ma
   const cut = layoutOf(planOf(run, { window: { fromMs: 40, toMs: 60 } })).arrows[0]!;
   expect([cut.x1, cut.x2].map((x) => Math.round((100 * (x - whole.x1)) / (whole.x2 - whole.x1)))).toEqual([40, 60]);
 });
+
+test("timerLabel replaces the name of a timer that fires", () => {
+  const { labels } = layoutOf(planOf(election(), { timerLabel: (timer) => `${timer}!` }));
+  expect(labels.map(({ text }) => text)).toContain("election!");
+});

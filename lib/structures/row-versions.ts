@@ -71,8 +71,8 @@ export type Statement =
   | { kind: "Read"; row: string }
   /** Counts the rows with this prefix. */
   | { kind: "Count"; rows: string }
-  /** Changes a row, or inserts it. */
-  | { kind: "Write"; row: string; value: number }
+  /** Changes a row, or inserts it. With `ifAbsent`, an existing row stays, and the answer is `Found`. */
+  | { kind: "Write"; row: string; value: number; ifAbsent?: true }
   | { kind: "Remove"; row: string }
   /** `select … for update limit 1`: locks the first such row. With `skipLocked`, the first that is not locked. */
   | { kind: "Lock"; rows: string; skipLocked?: true }
@@ -204,10 +204,11 @@ function tryStatement(
   mayWrite: MayWrite | undefined,
 ): Answer | null {
   const statement = transaction.waitsWith!;
+  const isInsert = statement.kind === "Write" && statement.ifAbsent === true;
   const mayOverwrite = (row: string): boolean =>
     mayWrite
       ? mayWrite(ownField(database.versions, row) ?? [], transaction)
-      : rules[level].overwrites || !hasChanged(database, transaction, { on: row, range: false });
+      : isInsert || rules[level].overwrites || !hasChanged(database, transaction, { on: row, range: false });
   if (blockersOf(database, level, transaction).length > 0) {
     return isDeadlocked(database, level, transaction) ? refuse(database, transaction, "deadlock") : null;
   }
@@ -231,6 +232,7 @@ function tryStatement(
     case "Write":
     case "Remove": {
       const { row } = statement;
+      if (isDuplicate(database, transaction, statement)) return answerDuplicate(database, level, transaction, row);
       if (!mayOverwrite(row)) return refuse(database, transaction, "a row has changed");
       const value = statement.kind === "Write" ? statement.value : null;
       database.versions[row] = [
@@ -249,6 +251,26 @@ function tryStatement(
       abort(database, transaction);
       return { kind: "Aborted" };
   }
+}
+
+/** A key is unique among all committed rows, including those that the transaction cannot see. */
+function isDuplicate(database: VersionedRows, { name }: RunningTransaction, statement: Statement): boolean {
+  if (statement.kind !== "Write" || !statement.ifAbsent) return false;
+  const newest = ownField(database.versions, statement.row)?.at(-1);
+  return newest !== undefined && newest.value !== null && (newest.committed !== null || newest.writer === name);
+}
+
+/** As in PostgreSQL, a serializable transaction that has looked for the row and missed it may try again. */
+function answerDuplicate(
+  database: VersionedRows,
+  level: IsolationLevel,
+  transaction: RunningTransaction,
+  row: string,
+): Answer {
+  const hasLooked = transaction.read.some(({ on, range }) => (range ? row.startsWith(on) : row === on));
+  return rules[level].validates && hasLooked && readRow(database, level, transaction, row) === null
+    ? refuse(database, transaction, "a row has changed")
+    : { kind: "Found", value: row };
 }
 
 /** Aborts the transaction, and returns the answer that says why. */
@@ -352,7 +374,7 @@ function locksFor(
       return visibleOrLockedRows(database, level, transaction, statement.rows).map((row) => lock(row, "read"));
     case "Write":
     case "Remove":
-      return [lock(statement.row, "write")];
+      return isDuplicate(database, transaction, statement) ? [] : [lock(statement.row, "write")];
     case "Lock": {
       const row = rowToLock(database, level, transaction, statement);
       const range = readLocks === "ranges" && !statement.skipLocked ? [lock(statement.rows, "read", true)] : [];

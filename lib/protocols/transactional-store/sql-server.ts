@@ -50,7 +50,7 @@ export function tablesOf(database: VersionedRows, tables: readonly Table[]): Sql
  * Yields the row operations (reads, locks, writes) that make up an SQL statement, and returns the client's reply. Each
  * `yield` evaluates to its operation's result. The kind `take` is `select … limit 1 for update`.
  */
-function* stepsOf(query: Query, variables: Variables, database: VersionedRows): Generator<Statement, Reply, SqlValue> {
+function* stepsOf(query: Query, variables: Variables): Generator<Statement, Reply, SqlValue> {
   if (!("table" in query)) {
     yield { kind: query.kind === "commit" ? "Commit" : "Abort" };
     return { kind: query.kind === "commit" ? "committed" : "rolled back" };
@@ -76,10 +76,8 @@ function* stepsOf(query: Query, variables: Variables, database: VersionedRows): 
   const oldColumn: Variables = query.kind === "update" ? { [query.table.column!]: yield { kind: "Read", row } } : {};
   const value = evaluate(query.value, { ...variables, ...oldColumn });
   if (typeof value !== "number" || key === null) return { kind: "error", why: "not a valid value" };
-  yield { kind: "Write", row, value };
-  // A key is unique among all committed rows, including those that the transaction cannot see.
-  const isDuplicate = query.kind === "insert" && typeof database.versions[row]!.at(-2)?.value === "number";
-  return isDuplicate ? { kind: "error", why: "duplicate key" } : { kind: "ok" };
+  const existingRow = yield { kind: "Write", row, value, ...(query.kind === "insert" && { ifAbsent: true }) };
+  return existingRow === null ? { kind: "ok" } : { kind: "error", why: "duplicate key" };
 }
 
 /**
@@ -112,23 +110,27 @@ export function serve(
 ): { readonly to: string; readonly reply: Reply }[] {
   const replies = [];
   const ready: SqlServer["waiting"] = [{ client: from, request, answers: [] }];
-  for (let task = ready.shift(); task !== undefined; task = ready.shift()) {
+
+  /** Runs one row operation. Each waiting statement that gets its answer becomes ready. */
+  function run(client: string, operation: Statement): void {
+    for (const { to, answer } of execute(server.database, level, client, operation, mayWrite)) {
+      const answered = server.waiting.find((task) => task.client === to);
+      if (answered === undefined) continue;
+      server.waiting = server.waiting.filter((task) => task !== answered);
+      ready.push({ ...answered, answers: [...answered.answers, answer] });
+    }
+  }
+
+  while (ready.length > 0) {
+    const task = ready.shift()!;
     const { sql, variables } = task.request;
-    const next = resume(stepsOf(prepared.get(sql)!, variables, server.database), task.answers);
-    if (next.done) replies.push({ to: task.client, reply: next.value });
-    else server.waiting.push(task);
-    if (next.done && next.value.kind !== "error") continue;
-    for (const { to, answer } of execute(
-      server.database,
-      level,
-      task.client,
-      next.done ? { kind: "Abort" } : next.value,
-      mayWrite,
-    )) {
-      const index = server.waiting.findIndex(({ client }) => client === to);
-      if (index < 0) continue;
-      const [answered] = server.waiting.splice(index, 1);
-      ready.push({ ...answered!, answers: [...answered!.answers, answer] });
+    const next = resume(stepsOf(prepared.get(sql)!, variables), task.answers);
+    if (next.done) {
+      replies.push({ to: task.client, reply: next.value });
+      if (next.value.kind === "error") run(task.client, { kind: "Abort" });
+    } else {
+      server.waiting.push(task);
+      run(task.client, next.value);
     }
   }
   return replies;

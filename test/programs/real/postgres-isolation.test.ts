@@ -182,6 +182,16 @@ describe("PostgreSQL at DISTLAB_POSTGRES", needs("PostgreSQL at DISTLAB_POSTGRES
       expect(result).toBe(outcome);
     });
 
+    test.each([
+      ["repeatable read", "23505"],
+      ["serializable", "40001"],
+    ])("at %s, inserting a key that was absent when it was read ends with %s", async (level, outcome) => {
+      const check = `begin isolation level ${level}; select count(*) from item`;
+      const insert = "insert into item values ('z', 0); commit";
+      const { T1, T2 } = sessions;
+      expect(await outcomeOf([T1, check], [T2, check], [T1, insert], [T2, insert])).toBe(outcome);
+    });
+
     test("at repeatable read, locking a changed row fails although nothing is written", async () => {
       const result = await outcomeOf(
         [sessions.T1, "begin isolation level repeatable read; select * from item"],

@@ -54,8 +54,9 @@ export function takeTokens(
   const elapsedMs = Math.max(0, nowMs - bucket.atMs);
   const tokens = Math.min(bucket.capacity, bucket.tokens + (elapsedMs * bucket.perSecond) / 1000);
   const refilledBucket = { ...bucket, tokens, atMs: Math.max(nowMs, bucket.atMs) };
-  return tokens >= cost
-    ? { bucket: { ...refilledBucket, tokens: tokens - cost }, taken: true }
+  // Ten refills of 0.1 add up to slightly less than 1.
+  return tokens >= cost * (1 - 1e-9)
+    ? { bucket: { ...refilledBucket, tokens: Math.max(0, tokens - cost) }, taken: true }
     : { bucket: refilledBucket, taken: false };
 }
 

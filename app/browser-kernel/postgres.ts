@@ -13,7 +13,7 @@ interface Options {
 }
 
 export interface PGliteModule {
-  readonly PGlite: { readonly defaultStartParams: readonly string[]; create(options: Options): Promise<Database> };
+  readonly PGlite: { create(options: Options): Promise<Database> };
 }
 
 /** Dumps of closed databases, by data folder. */
@@ -46,5 +46,5 @@ export function postgresInMemory(
     };
     return database;
   };
-  return { PGlite: { defaultStartParams: PGlite.defaultStartParams, create } };
+  return { PGlite: { create } };
 }

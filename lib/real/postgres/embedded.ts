@@ -10,7 +10,7 @@
  * namespace for prepared transactions, so two databases must use different transaction names, and `pg_prepared_xacts`
  * shows those of both.
  */
-import { existsSync } from "node:fs";
+import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { openOnServer } from "./server";
 import type { PostgresDatabase } from "./database";
@@ -24,11 +24,15 @@ interface PGliteInstance {
 }
 
 const packageName = "@electric-sql/pglite";
-const maxPreparedTransactions = 10;
+/** It stands in `postgresql.conf`, so that a reader's `alter system` wins. */
+const defaultSetting = "max_prepared_transactions=10";
 
 interface PGliteClass {
-  readonly defaultStartParams: readonly string[];
-  create(options: { dataDir: string; startParams?: readonly string[]; loadDataDir?: Blob }): Promise<PGliteInstance>;
+  create(options: {
+    dataDir: string;
+    initDbStartParams?: readonly string[];
+    loadDataDir?: Blob;
+  }): Promise<PGliteInstance>;
 }
 
 /** Loads PGlite, or returns why it is unavailable. */
@@ -51,9 +55,11 @@ let emptyDatabase: Blob | undefined;
 
 async function openInFolder(pglite: PGliteClass, folder: string): Promise<PGliteInstance> {
   const isNew = !folder.includes("://") && !existsSync(folder);
-  const startParams = [...pglite.defaultStartParams, "-c", `max_prepared_transactions=${maxPreparedTransactions}`];
-  if (isNew && emptyDatabase) return pglite.create({ dataDir: folder, startParams, loadDataDir: emptyDatabase });
-  const server = await pglite.create({ dataDir: folder, startParams });
+  if (isNew && emptyDatabase) return pglite.create({ dataDir: folder, loadDataDir: emptyDatabase });
+  const settingsFile = `${folder.replace("file://", "")}/postgresql.conf`;
+  if (existsSync(settingsFile) && !/^\s*max_prepared_transactions/m.test(readFileSync(settingsFile, "utf8")))
+    appendFileSync(settingsFile, `\n${defaultSetting}\n`);
+  const server = await pglite.create({ dataDir: folder, initDbStartParams: ["--set", defaultSetting] });
   if (isNew) emptyDatabase = await server.dumpDataDir("none");
   return server;
 }

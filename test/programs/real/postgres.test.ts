@@ -1,5 +1,5 @@
 /** Real PostgreSQL databases: a prepared transaction outlives its server, holds its lock, and can be decided later. */
-import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
@@ -22,6 +22,8 @@ describe("a prepared transaction (PostgreSQL, embedded)", () => {
     await first!.query("update account set balance = balance - 30 where owner = 'Bob'");
     await first!.query("prepare transaction 'transfer'");
     await first!.close();
+    // A folder of format version 11 does not have the setting.
+    writeFileSync(join(folder, "postgresql.conf"), "");
 
     const second = await openPostgres(folder);
     const held = second!.query("select * from account where owner = 'Bob' for update nowait");
@@ -30,7 +32,12 @@ describe("a prepared transaction (PostgreSQL, embedded)", () => {
     expect(await second!.query("select gid from pg_prepared_xacts")).toEqual([{ gid: "transfer" }]);
     await second!.query("commit prepared 'transfer'");
     expect(await second!.query("select balance from account for update nowait")).toEqual([{ balance: 70 }]);
-    await second!.remove();
+    await second!.query("alter system set max_prepared_transactions = 50");
+    await second!.close();
+
+    const third = await openPostgres(folder);
+    expect(await third!.query("show max_prepared_transactions")).toEqual([{ max_prepared_transactions: "50" }]);
+    await third!.remove();
     expect(existsSync(folder)).toBe(false);
   }, 60_000);
 });

@@ -29,8 +29,12 @@ function toAbsolute(path: unknown): string {
 const folderOf = (path: string): string => path.slice(0, path.lastIndexOf("/")) || "/";
 const bytesOf = (data: Data): Uint8Array => (typeof data === "string" ? new TextEncoder().encode(data) : data.slice());
 
+const missingFileNote =
+  "In a browser, cells can read only the files that cells have written. Put the data into a cell, or run the course with Node.";
+
 function throwFsError(code: string, text: string, syscall: string, path: string): never {
-  throw Object.assign(new Error(`${code}: ${text}, ${syscall} '${path}'`), { code, syscall, path });
+  const note = code === "ENOENT" ? `\n${missingFileNote}` : "";
+  throw Object.assign(new Error(`${code}: ${text}, ${syscall} '${path}'${note}`), { code, syscall, path });
 }
 
 function requireEntry(path: string, syscall: string): Entry {

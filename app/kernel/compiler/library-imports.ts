@@ -8,18 +8,55 @@ const unknownNameCodes = new Set([2304, 2552, 18_004]);
 /** A cell that makes the compiler read the library. Its unknown name prevents the emit. */
 export const libraryProbe = 'import "distlab"; distlab$unknown;';
 
-/** How each export is written in an import, such as `sweep` or `type Run`, by name. @param probe `libraryProbe`, checked */
-export function importSpecifiersOf(
+export interface LibraryExport {
+  /** How it is written in an import, such as `sweep` or `type Run`. */
+  readonly specifier: string;
+  /** The calls that it allows, such as `sweep`, or `chart.line` and `chart.bar`. */
+  readonly callees: readonly string[];
+}
+
+/** The library's exports, by name. @param probe `libraryProbe`, checked */
+export function libraryExportsOf(
   typescript: TypeScript,
   probe: { readonly file: ts.SourceFile; readonly checker: ts.TypeChecker },
-): ReadonlyMap<string, string> {
+): ReadonlyMap<string, LibraryExport> {
   const { file, checker } = probe;
   const library = checker.getSymbolAtLocation(file.statements.find(typescript.isImportDeclaration)!.moduleSpecifier);
   if (library === undefined) return new Map();
   const values = checker.getTypeOfSymbol(library);
-  return new Map(
-    checker.getExportsOfModule(library).map(({ name }) => [name, values.getProperty(name) ? name : `type ${name}`]),
-  );
+  const describe = (name: string): LibraryExport => {
+    const value = values.getProperty(name);
+    if (value === undefined) return { specifier: `type ${name}`, callees: [] };
+    const type = checker.getTypeOfSymbol(value);
+    // The methods of a list would fit a forgotten variable too.
+    const members = type.getNumberIndexType() === undefined ? type.getProperties() : [];
+    const isFunction = type.getCallSignatures().length + type.getConstructSignatures().length > 0;
+    return {
+      specifier: name,
+      callees: [...(isFunction ? [name] : []), ...members.map((member) => `${name}.${member.name}`)],
+    };
+  };
+  return new Map(checker.getExportsOfModule(library).map(({ name }) => [name, describe(name)]));
+}
+
+/**
+ * Whether the name at this offset is used as the export is meant to be: as a type, or in a call. Any other use may be
+ * of a variable that the reader has not declared, and an import would turn that error into a wrong result.
+ */
+export function fitsUse(
+  typescript: TypeScript,
+  cell: ts.SourceFile,
+  offset: number,
+  { specifier, callees }: LibraryExport,
+): boolean {
+  const innermostAt = (node: ts.Node): ts.Node =>
+    node.forEachChild((child) => (child.pos <= offset && offset < child.end ? innermostAt(child) : undefined)) ?? node;
+  const name = innermostAt(cell);
+  const { parent } = name;
+  if (typescript.isTypeQueryNode(parent)) return !specifier.startsWith("type ");
+  if (typescript.isTypeNode(parent)) return true;
+  if (typescript.isPropertyAccessExpression(parent)) return callees.includes(`${specifier}.${parent.name.text}`);
+  return typescript.isCallOrNewExpression(parent) && parent.expression === name && callees.includes(specifier);
 }
 
 /** The name in the cell that a diagnostic calls unknown, if it does. */

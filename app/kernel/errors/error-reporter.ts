@@ -1,6 +1,6 @@
 /** Formats a cell's failure as a Jupyter `error` message: name, text, and a traceback that shows the line. */
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, isAbsolute, join, resolve } from "node:path";
 import { inspect, types } from "node:util";
 import { withoutCounters } from "../../../lib/line-coverage/marks";
 import { Interrupted } from "./interrupted";
@@ -59,7 +59,7 @@ export class ErrorReporter {
       return { ename: "Thrown", evalue, traceback: [...traceback, dim("(not an Error, so there is no stack)")] };
     }
     const ename = nameOf(value);
-    const notes = this.#readsNullBesideStates(value) ? [crashedStateNote] : [];
+    const notes = this.#readsNullBesideStates(value) ? [crashedStateNote] : tryOr(() => missingFileNotes(value), []);
     const evalue = [messageOf(value), ...notes].join("\n");
     return { ename, evalue, traceback: [...this.#traceback(value, "", 0), ...notes] };
   }
@@ -134,6 +134,12 @@ export class ErrorReporter {
     const explanationLines = explanations.map((explanation) => `  ${explanation.messageText}`);
     return [head, ...rest, ...explanationLines, ...excerptLines, dim(`    at ${location}`)];
   }
+}
+
+/** Node names a missing file as the cell did, which for a relative path does not say where it looked. */
+function missingFileNotes({ code, path, syscall }: NodeJS.ErrnoException): string[] {
+  if (code !== "ENOENT" || path === undefined || isAbsolute(path) || syscall?.startsWith("spawn")) return [];
+  return [`The kernel looked in the folder ${dirname(resolve(path))}.`];
 }
 
 function formatFrame(frame: Frame): string {

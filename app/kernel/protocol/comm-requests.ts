@@ -52,6 +52,6 @@ export interface CellDiagnostic {
   readonly isSyntax: boolean;
   /** True if the cell would run all the same. */
   readonly isWarning?: boolean;
-  /** For an unknown name that the library exports, its form in an import: `sweep` or `type Run`. */
+  /** For an unknown name whose uses fit an export of the library, its form in an import: `sweep` or `type Run`. */
   readonly missingImport?: string | undefined;
 }

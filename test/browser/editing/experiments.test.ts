@@ -145,20 +145,20 @@ test("a new notebook's example runs, and Run adds an import that one undo takes 
   await cellOf(page, "first")
     .getByRole("group", { name: /^Player/ })
     .waitFor();
-  const code = "console.log(inSeries(0.5, 0.5), typeof sweep);";
+  const code = "console.log(inSeries(0.5, 0.5), majority(3));";
   await type(page, "first", code);
   await cellOf(page, "first").getByRole("button", { name: "Run", exact: true }).click();
-  await outputOf(page, "first").getByText("0.25 function").waitFor();
-  const repaired = `import { inSeries, sweep } from "distlab";\n\n${code}`;
+  await outputOf(page, "first").getByText("0.25 2").waitFor();
+  const repaired = `import { inSeries, majority } from "distlab";\n\n${code}`;
   await poll(() => textOf(page, "first")).toBe(repaired);
   await page.keyboard.press("ControlOrMeta+z");
   await poll(() => textOf(page, "first")).toBe(code);
-  await type(page, "first", "console.log(typeof paxos, 2);");
+  await type(page, "first", "console.log(typeof raft(), 2);");
   await page.keyboard.press("Control+Enter");
-  await outputOf(page, "first").getByText("function 2").waitFor();
-  await poll(() => textOf(page, "first")).toContain("import { paxos }");
+  await outputOf(page, "first").getByText("object 2").waitFor();
+  await poll(() => textOf(page, "first")).toContain("import { raft }");
   await page.keyboard.press("ControlOrMeta+z");
-  await poll(() => textOf(page, "first")).toBe("console.log(typeof paxos, 2);");
+  await poll(() => textOf(page, "first")).toBe("console.log(typeof raft(), 2);");
   await type(page, "first", "checkLineariz");
   await page.keyboard.press("Control+Space");
   await page.locator(".cm-tooltip-autocomplete").getByText("checkLinearizable", { exact: true }).click();

@@ -65,3 +65,16 @@ test("a slider's rerun compiles an imported file that has changed", () => {
   writeFileSync(join(root, "moving.ts"), "export const size = 70;");
   expect(rerun()).toMatchObject({ sideOutputs: [{ data: expect.stringContaining("70") }] });
 });
+
+test.each([
+  ["members(3);", ["members"]],
+  ["chart.line([], { x: 'x', y: 'y' });", ["chart"]],
+  ["let run: Run;", ["type Run"]],
+  ["1 > members.length / 2;", []],
+  ["members(3); members.length;", []],
+  ["delay = 5;", []],
+  ["console.log({ latency }, majority);", []],
+  ["anomalies.map(String);", []],
+])("the imports that fit %s are %j", (code, imports) => {
+  expect(compiler.diagnose({ code, imports: "" }, "").flatMap((one) => one.missingImport ?? [])).toEqual(imports);
+});

@@ -186,6 +186,7 @@ describe("reading a run", () => {
 
 test.each([
   ['never("P1 commits", () => false)', /Write always\(/],
+  ['require("node:fs").readFileSync("data/runs.csv")', /The kernel looked in the folder .+data\.$/],
   ["mean([1, 2])", /averages a sweep's rows/],
   ["const crashed: any = { states: { A: null } };\ncrashed.states.A.role", /a node that is down is null/],
   ["const finished: any = {};\nfinished.sent()", /^finished\.sent is not a function/],

@@ -24,10 +24,10 @@ const blank = emptyCell({ cells: [], metadata: {}, formatMinor: 5 }, "code");
 const cellOf = (source: string): Cell => ({ ...blank, source });
 
 test.each([
-  ["[sweep, sweep, { chart }];", "", "sweep, chart"],
+  ["[sweep(), sweep(), chart.line];", "", "sweep, chart"],
   ["let run: Run;", 'import type { Run } from "distlab";', "type Run"],
-  ["sweep;", 'import { chart, sweep } from "distlab";', "sweep"],
-  ["[sweep, table];", "const table = 1;", "sweep"],
+  ["sweep();", 'import { chart, sweep } from "distlab";', "sweep"],
+  ["[sweep(), table()];", "const table = 1;", "sweep"],
 ])("%j, with another cell %j, gets the import of %s", async (code, other, names) => {
   const repaired = await withMissingImports(kernel, cellOf(code), [cellOf(other)]);
   expect(repaired).toBe(`import { ${names} } from "distlab";\n\n${code}`);
@@ -35,9 +35,9 @@ test.each([
 
 test.each([
   ["sweeep;", ""],
-  ["sweep;", "function sweep() {}"],
-  ["sweep;", 'import { sweep } from "./own";'],
-  ["sweep;", 'import { chart as sweep } from "distlab";'],
+  ["sweep();", "function sweep() {}"],
+  ["sweep();", 'import { sweep } from "./own";'],
+  ["sweep();", 'import { chart as sweep } from "distlab";'],
 ])("%j, with another cell %j, gets no import", async (code, other) => {
   expect(await withMissingImports(kernel, cellOf(code), [cellOf(other)])).toBeNull();
 });
@@ -45,7 +45,7 @@ test.each([
 test.each<Cell["metadata"]>([{ tags: ["07-clocks/lamport"] }, { nbgrader: { solution: true } }])(
   "an answer, marked by %j, gets no import",
   async (metadata) => {
-    expect(await withMissingImports(kernel, { ...cellOf("sweep;"), metadata }, [])).toBeNull();
+    expect(await withMissingImports(kernel, { ...cellOf("sweep();"), metadata }, [])).toBeNull();
   },
 );
 

@@ -45,7 +45,7 @@ test("the cell runs with its import, no failure is reported, and one undo takes 
   expect(document.cells[0]!.source).toBe(code);
 });
 
-test.each(["nowhere;", "sweep; nowhere;"])("%j shows the one error that no import settles", async (code) => {
+test.each(["nowhere;", "inSeries(1); nowhere;"])("%j shows the one error that no import settles", async (code) => {
   const { document } = await run(code);
   const message = expect.stringMatching(/^[\d:]+ - Cannot find name 'nowhere'\.$/);
   expect(document.cells[0]!.outputs).toMatchObject([{ message }]);

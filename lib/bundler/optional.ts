@@ -19,6 +19,37 @@ export function requireIfPresent(resolveFrom: string, name: string): unknown {
  */
 export function requireOptional(resolveFrom: string, name: string, advice: string): unknown {
   const loaded = requireIfPresent(resolveFrom, name);
-  if (loaded === undefined) throw new Error(`the package ${name} is not installed; ${advice}`);
+  if (loaded === undefined) throw notInstalled(name, advice);
   return loaded;
 }
+
+/**
+ * Runs the UMD script `<name>.min.js` that lies beside a package's entry point.
+ * @param dependencies the packages that the script requires, by name
+ */
+export function requireUmd(
+  resolveFrom: string,
+  name: string,
+  advice: string,
+  dependencies: { readonly [name: string]: unknown } = {},
+): unknown {
+  const load = createRequire(resolveFrom);
+  // Loaded only here, because this file is also bundled for browsers.
+  const { readFileSync } = load("node:fs") as { readFileSync(path: string, encoding: "utf8"): string };
+  const { compileFunction } = load("node:vm") as {
+    compileFunction(code: string, names: string[]): (...values: unknown[]) => void;
+  };
+  let entryPoint: string;
+  try {
+    entryPoint = load.resolve(name);
+  } catch {
+    throw notInstalled(name, advice);
+  }
+  const code = readFileSync(entryPoint.replace(/[^\\/]+$/, `${name}.min.js`), "utf8");
+  const loaded = { exports: {} };
+  compileFunction(code, ["module", "exports", "require"])(loaded, loaded.exports, (id: string) => dependencies[id]);
+  return loaded.exports;
+}
+
+const notInstalled = (name: string, advice: string): Error =>
+  new Error(`the package ${name} is not installed; ${advice}`);

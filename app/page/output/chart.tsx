@@ -98,6 +98,8 @@ export function Chart({
       <div
         ref={container}
         class={status === "drawn" ? "chart-place" : "chart-place unseen"}
+        // The library's charts leave their size to the page, and a reader's own do not.
+        data-halo={String(spec["autosize"] === undefined)}
         tabIndex={status === "drawn" ? 0 : -1}
       />
       {status === "drawn" ? null : children}

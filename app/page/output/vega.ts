@@ -2,7 +2,7 @@
  * Draws charts with vega-embed. Specifications are untrusted: expressions are interpreted rather than compiled, no URL
  * is loaded, and `usermeta`, which could set embed options, is removed.
  */
-import embed, { type VisualizationSpec } from "vega-embed";
+import embed, { vega, type VisualizationSpec } from "vega-embed";
 import { recoloured } from "../../../lib/draw/chart/recolour";
 import { wrapped } from "../../../lib/draw/measure";
 import { isObject, type Json, type JsonObject } from "../../notebook/json";
@@ -140,6 +140,7 @@ export async function drawChart(
   const describedSpec = chart["description"] === undefined && description !== "" ? { ...chart, description } : chart;
   // Replace the library's colours, which suit any background, with the theme's.
   const themedSpec = recoloured(describedSpec, (name) => cssVariable(`--${name}`));
+  vega.setRandom(vega.randomLCG(1));
   const { finalize } = await embed(container, structuredClone(themedSpec) as unknown as VisualizationSpec, {
     mode,
     ast: true,

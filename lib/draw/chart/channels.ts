@@ -147,7 +147,7 @@ export function tooltip({ x, y, series, limits }: Figure): readonly Spec[] {
 }
 
 /** Whether the number on a bar would overlap the title of the axis. */
-function reachesTop({ series, y, height }: Figure): boolean {
+export function reachesTop({ series, y, height }: Figure): boolean {
   return series.some(({ points }) => points.some((point) => positionOf(y, point.high ?? point.y, height) > height - 6));
 }
 

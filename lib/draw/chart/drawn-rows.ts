@@ -1,4 +1,4 @@
-/** Lists in words the rows that a Vega scene shows. A row that several layers draw is listed once. */
+/** Lists in words the rows that a Vega scene shows. A row that several layers draw is listed once, and equal rows are counted. */
 
 type Datum = { readonly [field: string]: unknown };
 
@@ -19,6 +19,7 @@ interface SceneItem {
 
 export function drawnRows(scene: SceneMark): readonly string[] {
   const rows = new Map<string, readonly string[]>();
+  const drawnItems: { readonly layer: string | undefined; readonly key: string }[] = [];
   const visit = ({ marktype, name, items }: SceneMark, facet: Datum): void => {
     const counts = new Map<string, number>();
     for (const { description, datum = {}, items: marks = [] } of items) {
@@ -27,11 +28,21 @@ export function drawnRows(scene: SceneMark): readonly string[] {
       const content = JSON.stringify([facet, withoutLayoutFields(datum)]);
       counts.set(content, (counts.get(content) ?? 0) + 1);
       const key = `${counts.get(content)} ${content}`;
+      drawnItems.push({ layer: name, key });
       rows.set(key, merged(rows.get(key) ?? facetParts(facet, datum), description.split("; "), marktype === "text"));
     }
   };
   visit(scene, {});
-  return [...new Set([...rows.values()].map((parts) => parts.join("; ")))];
+  const countsByText = new Map<string, Map<string | undefined, number>>();
+  for (const { layer, key } of drawnItems) {
+    const text = rows.get(key)!.join("; ");
+    const countsByLayer = countsByText.get(text) ?? new Map<string | undefined, number>();
+    countsByText.set(text, countsByLayer.set(layer, (countsByLayer.get(layer) ?? 0) + 1));
+  }
+  return [...countsByText].map(([text, countsByLayer]) => {
+    const count = Math.max(...countsByLayer.values());
+    return count === 1 ? text : `${text} (${count} times)`;
+  });
 }
 
 /** Vega-Lite adds fields to the rows of a layer that is stacked or sorted. */

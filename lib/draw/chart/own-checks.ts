@@ -137,8 +137,9 @@ function fieldsOf(data: Json, path: string, datasets: Json | undefined): Fields 
   refuseUnknown(path, data, words("values name format sequence sphere graticule"));
   if (["format", "sequence", "sphere", "graticule"].some((name) => name in data)) return "unknown";
   const values = data["values"] ?? (isSpec(datasets) ? datasets[String(data["name"])] : undefined);
-  const rows: readonly Json[] = values === undefined ? [] : [values].flat();
-  if (rows.length === 0) throw new OptionError(`${path}.values`, values, "a list with at least one row");
+  if (values === undefined) throw new OptionError(`${path}.values`, values, "a list of rows");
+  const rows: readonly Json[] = [values].flat();
+  if (rows.length === 0) return "unknown";
   // Vega puts a plain value into the field `data`.
   return [...new Set(rows.flatMap((row) => (typeof row === "object" && row !== null ? Object.keys(row) : "data")))];
 }
@@ -182,5 +183,8 @@ function needField(path: string, field: string, fields: readonly string[]): void
   const advice = fields.includes(field)
     ? `write ${JSON.stringify(field.replaceAll(/[.[\]]/g, "\\$&"))}, because a dot or a bracket leads into a field`
     : `the rows have ${list(fields)}`;
-  throw new RangeError(`${path} names the field ${JSON.stringify(field)}; ${advice}`);
+  const message = `${path} names the field ${JSON.stringify(field)}; ${advice}`;
+  // A condition may test an optional field, which no row happens to have.
+  if (!/\.(?:filter|calculate)\b/.test(path)) throw new RangeError(message);
+  console.warn(message);
 }

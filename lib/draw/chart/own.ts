@@ -4,10 +4,10 @@ import type { Picture } from "../drawing";
 import { picture } from "../drawing";
 import { nodeColours, seriesColour } from "../theme";
 import { list } from "../words";
-import type { Spec } from "./channels";
+import type { Json, Spec } from "./channels";
 import type { MarkedView } from "./own-checks";
 import { checkViews, compositions, isSpec, refuseAddresses } from "./own-checks";
-import { renderInterpreted } from "./render";
+import { readRows, renderInterpreted } from "./render";
 import { chartConfig, schemaAddress } from "./spec";
 
 /** Whether a value is meant as a specification, though perhaps with mistakes. */
@@ -21,7 +21,6 @@ const themeConfig = (): Spec =>
   merged(chartConfig, {
     view: { continuousWidth: 480, continuousHeight: 280, step: 48 },
     mark: { color: seriesColour(0) },
-    axisX: { labelAngle: 0 },
     range: {
       category: Array.from({ length: nodeColours }, (_, index) => seriesColour(index)),
       heatmap: shades,
@@ -72,7 +71,19 @@ function asJson(spec: Spec): { readonly copy: Spec; readonly lostValues: Readonl
     if (typeof value === "number" && !Number.isFinite(value)) lostValues.set(name, value);
     return value;
   });
-  return { copy: JSON.parse(text) as Spec, lostValues };
+  const copy = JSON.parse(text, (name, value: Json) =>
+    name === "data" ? withRows(value, spec["datasets"]) : value,
+  ) as Spec;
+  return { copy, lostValues };
+}
+
+/** Turns CSV text into rows. Vega compiles a function to read it, which the page does not allow. */
+function withRows(data: Json, datasets: Json | undefined): Json {
+  if (!isSpec(data) || !isSpec(data["format"])) return data;
+  const { name, values = isSpec(datasets) ? datasets[String(name)] : undefined, ...others } = data;
+  const { parse, ...format } = data["format"];
+  if (typeof values !== "string" || !/^[ctd]sv$/.test(String(format["type"]))) return data;
+  return { ...others, values: readRows(values, format), format: parse === undefined ? {} : { parse } };
 }
 
 /** `Chart of rect marks, with r as x, w as y and mean of stale as color.` */

@@ -2,7 +2,7 @@
  * Renders charts as SVG with Vega, in this process. Vega is large, so it is loaded on first use. The SVG is then made
  * deterministic: Vega numbers its ids per process, and writes more digits than machines agree on.
  */
-import { requireIfPresent, requireOptional } from "../../bundler/optional";
+import { requireIfPresent, requireOptional, requireUmd } from "../../bundler/optional";
 import { formatCoordinate } from "../element";
 import { textWidth } from "../measure";
 import { fingerprint } from "../player/fingerprint";
@@ -19,6 +19,10 @@ interface Vega {
   View: new (runtime: unknown, options: { renderer: string; logLevel: number } & RenderOptions) => View;
   SVGStringRenderer: new () => Renderer;
   Warn: number;
+  read(text: string, format: Spec): readonly Spec[];
+  readonly random: () => number;
+  randomLCG(seed: number): () => number;
+  setRandom(random: () => number): void;
   readonly textMetrics: { width(item: TextItem, text: unknown): number };
 }
 
@@ -71,19 +75,21 @@ interface Libraries {
 /** The course's bundle of Vega 6 (app/bin/build-charts.mjs), as a clone finds it and as an installed course does. */
 const bundlePaths = ["distlab-app/dist/vega.cjs", "../../../../app/dist/vega.cjs"];
 
-/** Outside the course, the installed packages draw. They must be of version 5, because `require` cannot load Vega 6. */
+/** Outside the course, the installed packages draw. */
 function findLibraries(): Libraries {
   for (const path of bundlePaths) {
     const bundle = requireIfPresent(__filename, path);
     if (bundle !== undefined) return bundle as Libraries;
   }
-  const advice = "the picture of a chart needs it: npm install vega@5 vega-lite@5";
+  const advice = "the picture of a chart needs it: npm install vega vega-lite";
   const load = (name: string): unknown => requireOptional(__filename, name, advice);
   try {
     return { vega: load("vega") as Vega, vegaLite: load("vega-lite") as VegaLite };
   } catch (error) {
     if (!String((error as { readonly code?: unknown }).code).startsWith("ERR_REQUIRE_")) throw error;
-    throw new Error(`require cannot load the installed vega; ${advice}`, { cause: error });
+    // `require` cannot load the modules of Vega 6, which await a canvas. Its scripts for browsers do not.
+    const vega = requireUmd(__filename, "vega", advice) as Vega;
+    return { vega, vegaLite: requireUmd(__filename, "vega-lite", advice, { vega }) as VegaLite };
   }
 }
 
@@ -102,8 +108,11 @@ function loadLibraries(): Libraries {
 
 /** Renders a Vega-Lite specification as an SVG that supports both the light and the dark theme. */
 export function svgOf(spec: Spec, description: string): string {
-  return postprocessSvg(render(spec, {}).svg, description);
+  return postprocessSvg(drawView(runView(spec, {})), description, haloCss);
 }
+
+/** The rows of a text such as CSV, as Vega reads them. */
+export const readRows = (text: string, format: Spec): readonly Spec[] => [...loadLibraries().vega.read(text, format)];
 
 /**
  * Renders a specification that the library did not write, without compiling its expressions. `marks` has the values
@@ -131,16 +140,20 @@ export function renderInterpreted(
     Object.entries(spec).filter(([name, value]) => !(/^(?:width|height)$/.test(name) && value === "container")),
   );
   const still = { ...sized, autosize: "pad", config: { ...(spec["config"] as Spec), aria: true } };
-  const { svg, scene } = render(still, { expr: expressionInterpreter, logger });
+  const view = runView(still, { expr: expressionInterpreter, logger });
   if (errors.length > 0) throw new Error(`Vega cannot draw the chart: ${String(errors[0])}`, { cause: errors[0] });
+  const svg = drawView(view);
   const address = /<[^>]* (fill|stroke|style)="([^"]*(?:url\((?!#)|\\)[^"]*)"/i.exec(svg);
   if (address) throw new RangeError(`a mark's ${address[1]} is ${address[2]}; it must not be an address`);
-  const marks = drawnRows(scene);
+  const marks = drawnRows(view.scenegraph().root);
   return {
     svg: postprocessSvg(withOwnIds(svg, spec), description),
     marks,
-    // Vega warns of every empty layer, even of a box plot without outliers.
-    warnings: warnings.filter((warning) => marks.length === 0 || !warning.includes("Infinite extent")),
+    warnings: warnings
+      // A still picture has no window, to which a zoom or a brush would listen.
+      .filter((warning) => !warning.includes("Can not resolve event source"))
+      // Vega warns of every empty layer, even of a box plot without outliers.
+      .filter((warning) => marks.length === 0 || !warning.includes("Infinite extent")),
   };
 }
 
@@ -152,20 +165,27 @@ function withOwnIds(svg: string, spec: Spec): string {
   return svg.replace(idPattern, (id) => `${prefix}-${ids.indexOf(id)}`);
 }
 
-function render(spec: Spec, options: RenderOptions): { readonly svg: string; readonly scene: SceneMark } {
+/** Lays out a chart. Samples, jitter and bootstrapped intervals get the same random numbers each time. */
+function runView(spec: Spec, options: RenderOptions): View {
   const { vega, vegaLite } = loadLibraries();
   const compiled = vegaLite.compile(applyLightTheme(spec), { logger: options.logger }).spec;
   const runtime = vega.parse(compiled, undefined, { ast: options.expr !== undefined });
+  const { random } = vega;
+  vega.setRandom(vega.randomLCG(1));
   const view = new vega.View(runtime, { renderer: "none", logLevel: vega.Warn, ...options });
   view.run();
+  view.finalize();
+  vega.setRandom(random);
+  return view;
+}
+
+function drawView(view: View): string {
+  const { vega } = loadLibraries();
   const { left, right, top, bottom } = view.padding();
   const [x, y] = view.origin();
   const renderer = new vega.SVGStringRenderer();
   renderer.initialize(null, view["_viewWidth"] + left + right, view["_viewHeight"] + top + bottom, [x + left, y + top]);
-  const scene = view.scenegraph().root;
-  const svg = renderer.render(scene).svg();
-  view.finalize();
-  return { svg, scene };
+  return renderer.render(view.scenegraph().root).svg();
 }
 
 const lightColour = (colour: Colour): string => colourValue(colour, "light");
@@ -217,14 +237,14 @@ function isCaption(title: Json): boolean {
 const haloCss = `.dl .mark-text.role-mark text{stroke:var(--dl-bg);stroke-width:3;stroke-linejoin:round;paint-order:stroke}`;
 
 /** Adds the style sheet and the alt text, drops unneeded attributes, and rounds coordinates. */
-function postprocessSvg(svg: string, description: string): string {
+function postprocessSvg(svg: string, description: string, css = ""): string {
   const usedColours = new Set<Colour>([
     "soft",
     "line",
     ...drawnColours.filter((colour) => svg.includes(lightColour(colour))),
   ]);
   const background = `<rect fill="${lightColour("bg")}" width="100%" height="100%" rx="6"/>`;
-  const head = `<title>${escaped(description)}</title><style>${styleSheet(usedColours, haloCss)}</style>${background}`;
+  const head = `<title>${escaped(description)}</title><style>${styleSheet(usedColours, css)}</style>${background}`;
   return svg
     .replace(/<path class="(?:background|foreground)"[^>]*\/>/g, "")
     .replace(/<text[^>]* opacity="0"[^>]*>[^<]*<\/text>/g, "")

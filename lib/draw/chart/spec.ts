@@ -6,7 +6,7 @@ import { neutralColour } from "../theme";
 import { textWidth, wrapped } from "../measure";
 import { valueText } from "./domain";
 import type { Spec } from "./channels";
-import { barChannels, channel, colour, partChannel, roundedOn, tooltip, valuesOf } from "./channels";
+import { barChannels, channel, colour, partChannel, reachesTop, roundedOn, tooltip, valuesOf } from "./channels";
 import type { Figure } from "./figure";
 import { distributionLabels, endLabels } from "./labels";
 import { publishedLayers } from "./published";
@@ -22,8 +22,14 @@ export function specOf(figure: Figure): Spec {
     width: figure.width,
     height: isHorizontal ? figure.x.categories.length * (figure.series.length * 22 + 12) : figure.height,
     layer: layersOf(figure, isHorizontal),
-    config: chartConfig,
+    config: configOf(figure, isHorizontal),
   };
+}
+
+/** Where a tall bar raises the title of the y axis, the legend rises with it. */
+function configOf(figure: Figure, isHorizontal: boolean): Spec {
+  if (figure.kind !== "bar" || figure.series.length === 1 || isHorizontal || !reachesTop(figure)) return chartConfig;
+  return { ...chartConfig, legend: { ...(chartConfig["legend"] as Spec), offset: 44 } };
 }
 
 export const chartConfig: Spec = {

@@ -52,11 +52,18 @@ export function quantile(sorted: readonly number[], proportion: number): number 
   return low + (high - low) * (position - lowerIndex);
 }
 
-/** 95% interval of a mean, by the normal approximation. */
+/** The 97.5% quantiles of Student's t, from one degree of freedom on. */
+const firstTQuantiles = [12.7062, 4.3027, 3.1824, 2.7764, 2.5706, 2.4469, 2.3646, 2.306, 2.2622];
+
+/** Beyond the table, the Cornish-Fisher expansion is right to three decimals. */
+const tQuantile = (degrees: number): number =>
+  firstTQuantiles[degrees - 1] ?? z + (2.3723 + (2.8225 + 2.5558 / degrees) / degrees) / degrees;
+
+/** The 95% interval of a mean, by Student's t. */
 function meanInterval(sorted: readonly number[], mean: number): readonly [number, number] {
   if (sorted.length < 2) return [mean, mean];
   const sumOfSquares = sorted.reduce((sum, value) => sum + (value - mean) * (value - mean), 0);
-  const error = z * Math.sqrt(sumOfSquares / (sorted.length - 1) / sorted.length);
+  const error = tQuantile(sorted.length - 1) * Math.sqrt(sumOfSquares / (sorted.length - 1) / sorted.length);
   return [mean - error, mean + error];
 }
 

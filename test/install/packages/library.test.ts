@@ -61,7 +61,7 @@ test("a program with simulate and explore runs in Node", { tags: "sample" }, () 
   expect(node("program.mjs", program)).toBe(expected);
 });
 
-test("the same program runs in Chromium, from a bundle of at most 200 kB", async () => {
+test("the same program runs in Chromium, from a bundle of at most 200 kB", { tags: "sample" }, async () => {
   const stdin = { contents: program, resolveDir: project };
   const [bundle] = (await build({ stdin, bundle: true, minify: true, write: false, tsconfigRaw: {} })).outputFiles;
   expect(bundle!.contents.length).toBeLessThan(200_000);
@@ -95,7 +95,7 @@ test("a chart and a player say which packages they need", () => {
     const drawings = [() => chart.line([{ x: 1, y: 2 }], { x: "x", y: "y" }), () => player(simulate({ protocol: twoGenerals({ acknowledgements: 1 }) }))];
     for (const drawing of drawings) try { drawing().toMimeBundle(); } catch (error) { console.log(error.message); }`;
   expect(node("drawings.cjs", code).split("\n")).toEqual([
-    "the package vega is not installed; the picture of a chart needs it: npm install vega@5 vega-lite@5",
+    "the package vega is not installed; the picture of a chart needs it: npm install vega vega-lite",
     "the package esbuild is not installed; a player needs it: npm install esbuild",
   ]);
 });
@@ -108,9 +108,17 @@ test("it installs beside the oldest esbuild that it accepts, and bundles a playe
   expect(node("player.cjs", code)).toContain("addEventListener");
 });
 
-test("with an installed Vega 5, it draws a chart as the course does with Vega 6", () => {
-  const code = `process.stdout.write(require("distlab").chart.line([{ x: 1, y: 2 }, { x: 2, y: 3 }], { x: "x", y: "y" }).toSvg())`;
-  run(project, "npm", "install", "--no-audit", "--no-fund", "vega@5", "vega-lite@5");
+test.each([
+  ["vega@5", "vega-lite@5", "vega-interpreter@1"],
+  ["vega@6", "vega-lite@6", "vega-interpreter@2"],
+])("with %s installed, it draws charts as the course does", (...packages) => {
+  const code = `
+    const { chart, show } = require("distlab");
+    const values = [{ x: 1, y: 2 }, { x: 2, y: 3 }];
+    console.log(chart.line(values, { x: "x", y: "y" }).toSvg());
+    show({ data: { values }, mark: "bar", encoding: { x: { field: "x" } } });`;
+  run(project, "npm", "uninstall", "--no-audit", "--no-fund", "vega", "vega-lite", "vega-interpreter");
+  run(project, "npm", "install", "--no-audit", "--no-fund", ...packages);
   expect(node("chart.cjs", code)).toBe(run(repository, process.execPath, "--input-type=commonjs", "-e", code).trim());
 });
 

@@ -371,3 +371,14 @@ test("a histogram takes plain numbers, and bars without a value count their rows
   const rows = ["A", "B", "A"].map((winner, seed) => ({ seed, winner }));
   expect(String(chart.bar(rows, { x: "winner" }))).toBe(String(chart.bar(counts, { x: "winner", y: "count" })));
 });
+
+test.each([87, 100])("the legend stands above the axis title, with a bar of %i", (y) => {
+  const rows = [
+    { x: "a", s: "stored", y: 10 },
+    { x: "a", s: "written", y },
+  ];
+  const svg = chart.bar(rows, { x: "x", y: "y", series: "s" }).toSvg();
+  const legendTop = Number(/role-legend"><g transform="translate\([^,]+,([^)]+)/.exec(svg)![1]);
+  const titleBaseline = Number(/translate\([^,]+,([^)]+)\)[^>]*>y</.exec(svg)![1]);
+  expect(legendTop + 12).toBeLessThanOrEqual(titleBaseline - 12);
+});

@@ -130,13 +130,13 @@ test.each<[string, object]>([
   ['mark is "heatmap"; it must be "arc" or', { mark: "heatmap" }],
   ["data is a list; it must be { values: rows }", { data: values }],
   ["data is undefined; it must be { values: rows }", { data: undefined }],
-  ["data.values is []", { data: { values: [] } }],
+  ["data.values is undefined", { data: { name: "runs" } }],
+  ["Unrecognized scheme name: red", { encoding: { x, color: { ...y, scale: { scheme: "red" } } } }],
   ['encoding.x is "r"; it must be { field, type }', { encoding: { x: "r" } }],
   ["did you mean `encoding.color`?", { encoding: { colour: x } }],
   ['encoding.x.field names the field "R"; the rows have r, w and stale', { encoding: { x: { field: "R" } } }],
   ['encoding.y.type is "number"', { encoding: { y: { ...y, type: "number" } } }],
   ['encoding.y.aggregate is "avg"', { encoding: { y: { ...y, aggregate: "avg" } } }],
-  ['transform[0].filter names the field "stal"', { transform: [{ filter: "datum.stal > 0" }] }],
   ["the rows have r and n", { transform: [{ aggregate: [{ op: "count", as: "n" }], groupby: ["r"] }] }],
   ["filter is a function", { transform: [{ filter: () => true }] }],
   ["Vega cannot draw the chart", { transform: [{ filter: "datum.r.a.b" }] }],
@@ -148,4 +148,48 @@ test("a value that a notebook cannot store is not left out silently", () => {
   const warn = vi.spyOn(console, "warn").mockReturnValue();
   ownChart({ ...bars, data: { values: [...values, { r: 3, stale: Infinity }] } });
   expect(warn).toHaveBeenCalledWith("The chart leaves out the rows in which stale is Infinity.");
+});
+
+test("a filter on a field that no row has is drawn, with a warning", () => {
+  const warn = vi.spyOn(console, "warn").mockReturnValue();
+  expect(listedRows({ ...bars, transform: [{ filter: "!datum.error" }] })).toHaveLength(3);
+  expect(warn.mock.calls).toEqual([['transform[0].filter names the field "error"; the rows have r, w and stale']]);
+});
+
+test.each<[string, Spec]>([
+  ["a brush", { ...bars, params: [{ name: "brush", select: "interval" }] }],
+  ["an empty layer", { layer: [bars, { ...bars, data: { values: [] } }] }],
+])("a chart with %s gets no warning", (_, spec) => {
+  const warn = vi.spyOn(console, "warn").mockReturnValue();
+  expect(listedRows(spec)).toHaveLength(3);
+  expect(warn).not.toHaveBeenCalled();
+});
+
+test("equal rows are counted, however many layers draw them", () => {
+  const data = { values: [values[0]!, values[0]!, { ...values[0]!, w: 7 }, values[2]!] };
+  const spec = { data, encoding: { x, y }, layer: [{ mark: "bar" }, { mark: "point" }] };
+  expect(listedRows(spec)).toEqual(["r: 1; stale: 1 (3 times)", "r: 2; stale: 0"]);
+});
+
+test.each<Spec>([
+  { mark: { type: "errorbar", extent: "ci" } },
+  { transform: [{ calculate: "random()", as: "stale" }] },
+])("a chart with random numbers is the same each time: %j", (change) => {
+  const data = { values: Array.from({ length: 20 }, (_, index) => ({ r: 1, stale: Math.sqrt(index) })) };
+  const draw = () => ownChart({ ...bars, data, ...change }).toSvg();
+  expect(draw()).toBe(draw());
+});
+
+test("categories are turned and labels have no halo, as in Vega-Lite", () => {
+  const svg = ownChart({ ...bars, mark: "text", encoding: { x, text: y } }).toSvg();
+  expect(svg).toContain("rotate(270)");
+  expect(svg).not.toContain(".mark-text.role-mark");
+});
+
+test("CSV text is stored as rows", () => {
+  const drawn = ownChart({ ...bars, data: { values: "r,stale\na,2", format: { type: "csv" } } });
+  expect(String(drawn)).toContain("r: a; stale: 2");
+  expect(drawn.toMimeBundle()["application/vnd.vegalite.v5+json"]).toMatchObject({
+    data: { values: [{ r: "a", stale: "2" }] },
+  });
 });

@@ -1,5 +1,7 @@
 /** The statistics behind charts, against definitions and known values. */
 import { describe, expect, test } from "vitest";
+import { standardNormal } from "../../../lib/math";
+import { createRandom } from "../../../lib/sim/random";
 import { binned, quantile, summarise, wilson } from "../../../lib/draw/chart/statistics";
 import { roundUp } from "../../../lib/draw/round";
 import { numbers } from "./scenes";
@@ -41,6 +43,19 @@ describe("intervals", () => {
     }
     expect(covered).toBeGreaterThan(920);
     expect(covered).toBeLessThan(975);
+  });
+
+  test.each([2, 3, 5, 10, 11, 30])("of a mean of %i normal values cover it in 95 of 100 samples", (length) => {
+    const random = createRandom(length);
+    const intervals = Array.from({ length: 10_000 }, () =>
+      summarise(
+        Array.from({ length }, () => standardNormal(random.next(), random.next())),
+        "mean",
+        "interval",
+      ),
+    );
+    // Three standard deviations of the count are 65.
+    expect(Math.abs(intervals.filter(({ low, high }) => low <= 0 && 0 <= high).length - 9500)).toBeLessThan(65);
   });
 
   test("of a median cover it in about 95 of 100 samples", () => {

@@ -7,6 +7,12 @@ import { recoloured } from "../../../lib/draw/chart/recolour";
 import { wrapped } from "../../../lib/draw/measure";
 import { isObject, type Json, type JsonObject } from "../../notebook/json";
 
+// Vega's declarations lack these two functions.
+const { randomLCG, setRandom } = vega as unknown as {
+  readonly randomLCG: (seed: number) => () => number;
+  readonly setRandom: (random: () => number) => void;
+};
+
 /** A Vega loader that refuses to load, and records the attempt. Links must be HTTP(S), and open in a new tab. */
 class BlockingLoader {
   wasLoadAttempted = false;
@@ -140,7 +146,7 @@ export async function drawChart(
   const describedSpec = chart["description"] === undefined && description !== "" ? { ...chart, description } : chart;
   // Replace the library's colours, which suit any background, with the theme's.
   const themedSpec = recoloured(describedSpec, (name) => cssVariable(`--${name}`));
-  vega.setRandom(vega.randomLCG(1));
+  setRandom(randomLCG(1));
   const { finalize } = await embed(container, structuredClone(themedSpec) as unknown as VisualizationSpec, {
     mode,
     ast: true,

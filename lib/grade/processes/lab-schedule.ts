@@ -33,7 +33,9 @@ class SharedParts {
     start: StartJudge,
     stages: readonly number[],
     private readonly cores: number,
+    private readonly signal: AbortSignal | undefined,
   ) {
+    signal?.addEventListener("abort", this.stop);
     for (const stage of stages) this.parts.set(stage, []);
     const onPart = (stage: number, index: number, part: StagePart): void => {
       this.parts.get(stage)![index] = part;
@@ -61,17 +63,18 @@ class SharedParts {
     return parts;
   }
 
-  stop(): void {
+  readonly stop = (): void => {
+    this.signal?.removeEventListener("abort", this.stop);
     this.stopper.abort();
-  }
+  };
 }
 
 /** Whether each stage ends with the check of a lab. */
 export const isLab = ({ stages, checks }: Outline): boolean =>
   stages?.every((_, index) => checks.findLast(({ stage }) => stage === index + 1)?.partCounts) === true;
 
-const hasPassed = ({ results, problems, unfinished }: JudgeReport): boolean =>
-  problems.length + unfinished.length === 0 && results.every(({ passed }) => passed);
+const isComplete = ({ problems, unfinished }: JudgeReport): boolean => problems.length + unfinished.length === 0;
+const hasPassed = (report: JudgeReport): boolean => isComplete(report) && report.results.every(({ passed }) => passed);
 
 /** A stage's verdict without its whole run, which is too large to go with every report of progress. */
 function verdictOf(results: readonly CheckResult[]): CheckResult {
@@ -84,62 +87,136 @@ function verdictOf(results: readonly CheckResult[]): CheckResult {
   return verdict;
 }
 
+/** Turns the progress of successive judges into one percentage, which never falls. */
+class LabProgress {
+  private percent = 0;
+  private early: CheckProgress["early"];
+
+  constructor(
+    private readonly totalParts: number,
+    private readonly report: CheckProgressOptions["onProgress"],
+  ) {}
+
+  /** The listener for a judge that plays `parts` of the `remainingParts`. */
+  listenerFor(parts: number, remainingParts: number): (progress: CheckProgress) => void {
+    const doneParts = this.totalParts - remainingParts;
+    let shownCheck: string | undefined;
+    return (progress) => {
+      const reached = Math.floor((100 * (doneParts + progress.share * parts)) / this.totalParts);
+      if (reached <= this.percent && progress.check === shownCheck) return;
+      this.percent = Math.max(this.percent, reached);
+      shownCheck = progress.check;
+      this.report?.({ ...progress, share: this.percent / 100, ...(this.early && { early: this.early }) });
+    };
+  }
+
+  /** Reports the verdict on the learner's stage, which every later report repeats. */
+  announce(early: CheckResult, check: string, stage: number): void {
+    this.early = early;
+    this.report?.({ share: this.percent / 100, check, stage, early });
+  }
+}
+
+type JudgeLabOptions = LabScheduleOptions &
+  StageCheckOptions &
+  CheckProgressOptions &
+  Pick<JudgeScriptOptions, "stepSeeds">;
+
+/** What one judge does. */
+interface Turn {
+  /** Stages that follow each other. */
+  readonly stages: readonly number[];
+  /** Whether the other cores play their runs in advance. */
+  readonly isShared: boolean;
+}
+
+/** Decides which stages are judged next, and whether several cores share their runs. */
+class StageQueue {
+  readonly all: readonly number[];
+  readonly first: number;
+  waiting: readonly number[];
+
+  constructor(
+    private readonly outline: Outline,
+    private readonly options: JudgeLabOptions,
+  ) {
+    this.all = (outline.stages ?? []).map((_, index) => index + 1);
+    this.first = this.all.find((stage) => stage === options.firstStage) ?? 1;
+    this.waiting = [this.first, ...this.all.filter((stage) => stage !== this.first)];
+  }
+
+  checkOf(stage: number): Outline["checks"][number] {
+    return this.outline.checks.findLast((check) => check.stage === stage)!;
+  }
+
+  countParts(stages: readonly number[]): number {
+    return stages.reduce((sum, stage) => sum + this.checkOf(stage).partCounts![this.options.isQuick ? 0 : 1], 0);
+  }
+
+  nextTurn(isSharing: boolean): Turn {
+    const { cores = 1, signal } = this.options;
+    const stage = this.waiting[0]!;
+    if (isSharing) return { stages: [stage], isShared: true };
+    if (cores > 1 && this.countParts(this.waiting) >= minSharedParts && signal?.aborted !== true)
+      return { stages: [stage], isShared: !this.mayEndAtOnce(stage) };
+    return { stages: consecutive(this.waiting), isShared: false };
+  }
+
+  /** After a failure, only earlier stages can still change the report. */
+  finish({ stages }: Turn, passed: boolean): void {
+    this.waiting = this.waiting.slice(stages.length).filter((stage) => passed || stage < stages[0]!);
+  }
+
+  /** A quick check often ends within its first runs, or with the run that failed last time. */
+  private mayEndAtOnce(stage: number): boolean {
+    const { isQuick, kept = {}, stepSeeds = {} } = this.options;
+    if (!isQuick) return false;
+    return (
+      stage in stepSeeds || (stage === this.first && (stage === 1 || Object.hasOwn(kept, this.checkOf(stage).name)))
+    );
+  }
+}
+
 /** @param resultsOf reads a report's results, with the answer's lines */
 export async function judgeLab(
   start: StartJudge,
-  { stages = [], checks }: Outline,
-  options: LabScheduleOptions & StageCheckOptions & CheckProgressOptions & Pick<JudgeScriptOptions, "stepSeeds">,
+  outline: Outline,
+  options: JudgeLabOptions,
   resultsOf: (report: JudgeReport) => readonly CheckResult[],
 ): Promise<JudgeReport> {
-  const { cores = 1, isQuick = false, kept = {}, stepSeeds = {}, signal } = options;
-  const numbers = stages.map((_, index) => index + 1);
-  const first = numbers.find((stage) => stage === options.firstStage) ?? 1;
-  const checkOf = (stage: number) => checks.findLast((check) => check.stage === stage)!;
-  const countOf = (some: readonly number[]): number =>
-    some.reduce((sum, stage) => sum + checkOf(stage).partCounts![isQuick ? 0 : 1], 0);
+  const { cores = 1, stepSeeds = {}, signal } = options;
+  const queue = new StageQueue(outline, options);
+  const progress = new LabProgress(queue.countParts(queue.all), options.onProgress);
   const reports = new Map<number, JudgeReport>();
-  let waiting = [first, ...numbers.filter((stage) => stage !== first)];
   let shared: SharedParts | undefined;
-  let percent = 0;
-  let early: CheckProgress["early"];
-  const stopSharing = (): void => {
-    shared?.stop();
-    shared = undefined;
-  };
-  signal?.addEventListener("abort", stopSharing);
   try {
-    while (waiting.length > 0) {
-      const stage = waiting[0]!;
-      const check = checkOf(stage).name;
-      const isWorthSharing = cores > 1 && countOf(waiting) >= minSharedParts && signal?.aborted !== true;
-      // A quick check often ends within its first runs, or with the run that failed last time.
-      const isLikelyToFail = stage in stepSeeds || (stage === first && (stage === 1 || Object.hasOwn(kept, check)));
-      const mayEndAtOnce = isQuick && isLikelyToFail;
-      if (isWorthSharing && !mayEndAtOnce) shared ??= new SharedParts(start, waiting, cores);
-      // A judge that works alone takes all stages that follow each other.
-      const turn = shared || isWorthSharing ? [stage] : consecutive(waiting);
-      const done = countOf(numbers) - countOf(waiting);
-      let shownCheck: string | undefined;
-      const onProgress = (progress: CheckProgress): void => {
-        const reached = Math.floor((100 * (done + progress.share * countOf(turn))) / countOf(numbers));
-        if (reached <= percent && progress.check === shownCheck) return;
-        [percent, shownCheck] = [Math.max(percent, reached), progress.check];
-        options.onProgress?.({ ...progress, share: percent / 100, ...(early && { early }) });
-      };
-      const finished = (await shared?.of(stage, countOf(turn), (share) => onProgress({ share, check, stage }))) ?? [];
-      if (finished.length < countOf(turn)) stopSharing();
-      const report = await start({ fromStage: stage, stage: turn.at(-1), finished, stepSeeds }, { onProgress, signal });
+    while (queue.waiting.length > 0) {
+      const turn = queue.nextTurn(shared !== undefined);
+      const stage = turn.stages[0]!;
+      const check = queue.checkOf(stage).name;
+      const partCount = queue.countParts(turn.stages);
+      const onProgress = progress.listenerFor(partCount, queue.countParts(queue.waiting));
+
+      if (turn.isShared) shared ??= new SharedParts(start, queue.waiting, cores, signal);
+      const finished = (await shared?.of(stage, partCount, (share) => onProgress({ share, check, stage }))) ?? [];
+      if (finished.length < partCount) {
+        shared?.stop();
+        shared = undefined;
+      }
+
+      const report = await start(
+        { fromStage: stage, stage: turn.stages.at(-1), finished, stepSeeds },
+        { onProgress, signal },
+      );
       reports.set(stage, report);
-      waiting = waiting.slice(turn.length).filter((other) => other < stage || hasPassed(report));
-      if (stage !== first || first === 1 || report.problems.length + report.unfinished.length > 0) continue;
-      early = verdictOf(resultsOf(report));
-      options.onProgress?.({ share: percent / 100, check, stage, early });
+      queue.finish(turn, hasPassed(report));
+      if (stage === queue.first && stage > 1 && isComplete(report))
+        progress.announce(verdictOf(resultsOf(report)), check, stage);
     }
   } finally {
-    signal?.removeEventListener("abort", stopSharing);
-    stopSharing();
+    shared?.stop();
   }
-  return joined(numbers.flatMap((stage) => reports.get(stage) ?? []));
+  return joined(queue.all.flatMap((stage) => reports.get(stage) ?? []));
 }
 
 function consecutive(stages: readonly number[]): readonly number[] {

@@ -1,0 +1,43 @@
+/** Reads which one thing a `WhatIfRequest` asks for. Its optional fields are public, and only this file interprets them. */
+import type { ServiceFault } from "../service/scenario";
+import type { RunChange } from "./intervention";
+import type { WhatIfRequest } from "./messages";
+
+/** About what can follow an event. A preview's result is not cached. */
+export type MomentQuestion =
+  | { readonly kind: "choices" }
+  | { readonly kind: "outlook" }
+  | { readonly kind: "change"; readonly change: NonNullable<WhatIfRequest["change"]>; readonly isPreview: boolean };
+
+/** About a protocol's run. */
+export type RunQuestion =
+  | { readonly kind: "carry"; readonly player: string; readonly changes: readonly RunChange[] }
+  | { readonly kind: "lines" }
+  | { readonly kind: "find"; readonly query: string }
+  | { readonly kind: "show" }
+  | { readonly kind: "part"; readonly isOfOriginal: boolean }
+  | MomentQuestion;
+
+type Question = RunQuestion | { readonly kind: "service"; readonly faults: readonly ServiceFault[] };
+
+/** If a request sets several fields, the first in this order counts. */
+export function questionOf({
+  faults,
+  carry,
+  lines,
+  query,
+  show,
+  part,
+  outlook,
+  change,
+  tentative,
+}: WhatIfRequest): Question {
+  if (faults) return { kind: "service", faults };
+  if (carry) return { ...carry, kind: "carry" };
+  if (lines) return { kind: "lines" };
+  if (query !== undefined) return { kind: "find", query };
+  if (show) return { kind: "show" };
+  if (part) return { kind: "part", isOfOriginal: part === "before" };
+  if (outlook) return { kind: "outlook" };
+  return change ? { kind: "change", change, isPreview: tentative === true } : { kind: "choices" };
+}

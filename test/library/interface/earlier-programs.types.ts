@@ -1,9 +1,9 @@
 /**
- * Programs of 0.5.0 that must compile, and the repairs that docs/releases.md gives for those that cannot. Each repair
- * stands beside the code of 0.6.0 that rules out the earlier type. The type checker judges this file.
+ * Programs of earlier releases that must compile, and the repairs that docs/releases.md gives for those that cannot.
+ * Each repair stands beside the later code that rules out the earlier type. The type checker judges this file.
  */
-import { always, canAlwaysReach, raft, simulate, sometimes, withClients } from "distlab";
-import type { Data, Property, QueueOptions, RaftElectionState, Run } from "distlab";
+import { always, canAlwaysReach, raft, show, simulate, sometimes, table, withClients } from "distlab";
+import type { Data, Drawing, LogEntry, Property, QueueOptions, RaftElectionState, Run } from "distlab";
 import { expectTypeOf } from "vitest";
 
 const protocol = withClients(raft({ members: 3 }), {});
@@ -43,4 +43,16 @@ export function valuesOfOperations({ history }: Run): readonly Data[] {
 export function queueLimit(): { maxLength: number } {
   const options: QueueOptions = { places: 1, worker: "A" };
   return options as Required<QueueOptions>;
+}
+
+export function commandOfLogEntry(entry: LogEntry): LogEntry {
+  const words = (entry.command as string).split(" ").map((word) => word.toUpperCase());
+  return { term: 1, command: { words, key: entry.command.key } };
+}
+
+export function wrappersOfShowAndTable(drawing: Drawing, rows: readonly object[]): void {
+  drawing.toMimeBundle();
+  const shown: Parameters<typeof show>[0][] = [drawing, { mark: "bar" }];
+  const tables: Parameters<typeof table>[0][] = [rows.slice(1), { A: { role: "leader" } }];
+  for (const one of [...shown, ...tables.map((given) => table(given))]) show(one);
 }

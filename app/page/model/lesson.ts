@@ -106,9 +106,10 @@ const designLesson: readonly LessonPart[] = [
   },
   {
     startMinute: 9,
-    title: "The proxy",
-    instructions: "Play the run. Who does the crashed server's work, and how much spare capacity does that need?",
-    target: { chapter: boxes, place: { section: "the-proxy" } },
+    title: "A web server crashes",
+    instructions:
+      "Let the room vote on a change, and run it. Who does the crashed server's work, and how much spare capacity does that need?",
+    target: { chapter: boxes, place: { section: "a-web-server-crashes" } },
   },
   {
     startMinute: 14,
@@ -121,7 +122,7 @@ const designLesson: readonly LessonPart[] = [
     startMinute: 21,
     title: "The cache crashes",
     instructions:
-      "Play the crash, go back with ←, let the room vote on a change, and try the others. Stop before “The replica”.",
+      "Count the hands. Play the crash, go back with ←, let the room vote on a change, and try the others. Stop before “The replica”.",
     target: { chapter: boxes, place: { section: "the-cache-crashes" } },
   },
   {

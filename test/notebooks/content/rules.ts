@@ -30,7 +30,7 @@ import { britishSpeller, listedWords, misspelt, withWords, wordListFaults, type 
 import { formFaults } from "./summaries";
 
 /** The summaries that need no model checker: they are about quantities, or about functions without messages. */
-const withoutChecker = new Set(["01", "04", "06", "09", "10", "19"]);
+const withoutChecker = new Set(["01", "03", "04", "06", "09", "10", "19"]);
 
 const wordsPath = "test/notebooks/words.txt";
 

@@ -19,7 +19,7 @@ for (const file of readdirSync(folder).filter((name) => name.endsWith(".ipynb"))
   const id = file.replace(".ipynb", "");
   test.concurrent(id, sampledIf(id === "q-conditional-write"), async ({ expect }) => {
     const summary = summaryCellsOf(notebook.cells);
-    const prose = (summary.length > 0 ? summary : notebook.cells).filter(({ kind }) => kind === "markdown");
+    const prose = (summary.some(declaresCheck) ? summary : notebook.cells).filter(({ kind }) => kind === "markdown");
     const checks = await runDeclaredChecks(notebook);
     const record = checks.map(recordOf).join("\n");
     expect(checks, "a declared check must be the value of a top-level const").not.toEqual([]);

@@ -4,7 +4,7 @@
  */
 
 // Protocols and properties
-export { always, canAlwaysReach, sometimes } from "./protocol";
+export { always, canAlwaysReach, everyStep, sometimes } from "./protocol";
 export type {
   AnyProtocol,
   Contract,

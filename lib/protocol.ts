@@ -32,7 +32,7 @@
  * - No `Math.random`, no `Date.now`, no `async`: randomness is `out.choose`, time is `out.localTime` and timers.
  * - A timer that fires is cleared before its handler runs. Setting a timer again replaces it.
  */
-import type { Data } from "./model/data";
+import type { Data, Untyped } from "./model/data";
 import type { AnyKind, MessageOf, NodeStates, SavedOf, StateOf, StatesOf } from "./model/state-types";
 
 export type { NodeStates } from "./model/state-types";
@@ -167,6 +167,16 @@ export interface Property<_StateOrProtocols = Data> {
   /** A claim in words, for example "at most one leader per term". */
   readonly name: string;
   holds(world: World): boolean | string;
+  /** Set by `everyStep`: the claim is about a node's steps, and this is judged in place of `holds`. */
+  readonly step?: {
+    read(state: Data, node: NodeId): Data | undefined;
+    allows(before: Data, after: Data, node: NodeId): boolean | string;
+  };
+  /**
+   * Judged in place of `holds`, for an `always` about the history that is costly, and stays false once it is false. A
+   * simulation asks only at its end. `undecided` gives the reason why there is no verdict, and becomes a remark.
+   */
+  readonly atEnd?: (world: World) => boolean | string | { readonly undecided: string };
 }
 
 /** The state type of each node, from either one state type or the type of the protocols. */
@@ -203,6 +213,31 @@ const propertyFactory = (kind: Property["kind"]): PropertyFactory =>
  * `protocol`. Elsewhere, pass the type of the protocols, `always<typeof shop>(…)`, or of the state, `always<RaftState>(…)`.
  */
 export const always: PropertyFactory = propertyFactory("always");
+
+/**
+ * An invariant about change, such as "a decision is final". `read` picks a value from a node's state, and `allows`
+ * judges every message or timer that changes it. A step is not judged if the value is undefined before or after it.
+ * Nothing is compared across a crash: a restarted node begins with the value that `start` gives it.
+ * @example
+ * const termsRise = everyStep("a term never falls", (state: RaftState) => state.currentTerm, (before, after) => after > before);
+ * simulate({ protocol: raft({ members: 3 }), properties: [termsRise], untilMs: 500 }).violation; // → undefined
+ */
+export function everyStep<State = Untyped, Value extends Data = Untyped>(
+  name: string,
+  read: (state: State, node: NodeId) => Value | undefined,
+  allows: (before: Value, after: Value, node: NodeId) => boolean | string,
+): Property {
+  if (typeof read !== "function" || typeof allows !== "function") {
+    throw new RangeError(`everyStep("${name}", …) needs two functions: (state) => value, and (before, after) => …`);
+  }
+  const step = { read, allows } as NonNullable<Property["step"]>;
+  // No single state breaks the claim. The states are read so that a field which none of them has is noticed.
+  const holds = (world: World): true => {
+    for (const node of world.nodes) if (world.state(node) !== null) step.read(world.state(node), node);
+    return true;
+  };
+  return { kind: "always", name, holds, step };
+}
 
 /** Holds in at least one reachable state. Use it to show that an `always` is not vacuously true. */
 export const sometimes: PropertyFactory = propertyFactory("sometimes");

@@ -3,9 +3,10 @@
  * and `withoutGuards` still accept these names.
  */
 
-/** Maps the current name of each renamed guard to its legacy name. */
+/** Maps a renamed guard's name to its previous one. A guard that was renamed twice has two entries. */
 export const formerGuardNames: ReadonlyMap<string, string> = new Map(
   Object.entries({
+    "never lowers its promise": "never promises a lower ballot",
     "never promises a lower ballot": "promises only upwards",
     "never accepts a lower ballot than promised": "accepts nothing below its promise",
     "proposes accepted entries again": "proposes again what it has learnt",
@@ -47,3 +48,9 @@ export const formerGuardNames: ReadonlyMap<string, string> = new Map(
     "commits only if all have voted yes": "commits only when all have promised",
   }),
 );
+
+/** All legacy names of a guard, the latest first. */
+export function formerNamesOf(guard: string): readonly string[] {
+  const previous = formerGuardNames.get(guard);
+  return previous === undefined ? [] : [previous, ...formerNamesOf(previous)];
+}

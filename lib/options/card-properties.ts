@@ -1,6 +1,14 @@
 /** The default properties of a check: those that the protocols guarantee in their `contract`. */
 import type { AnyProtocol, Contract, NodeId, Property, World } from "../protocol";
 
+const supplementary = new WeakSet<Property>();
+
+/** Marks properties that a check lists after all others, goals included, because programs read verdicts by index. */
+export function listedLast(...properties: Property[]): Property[] {
+  for (const property of properties) supplementary.add(property);
+  return properties;
+}
+
 /**
  * Collects the properties that `select` picks from each contract. If one protocol runs in several disjoint groups, such
  * as Raft in each shard, each group is checked separately.
@@ -9,6 +17,12 @@ export function cardProperties(
   protocols: readonly AnyProtocol[],
   select: (contract: Contract) => readonly Property[],
 ): readonly Property[] {
+  return [false, true].flatMap((isLast) =>
+    collect(protocols, (contract) => select(contract).filter((property) => supplementary.has(property) === isLast)),
+  );
+}
+
+function collect(protocols: readonly AnyProtocol[], select: (contract: Contract) => readonly Property[]): Property[] {
   const distinctProtocols = [...new Set(protocols)];
   const groups = distinctProtocols.filter(({ members = [] }) => members.length > 0);
   return distinctProtocols.flatMap(({ name, members = [], contract }) => {
@@ -35,5 +49,14 @@ function restrictToMembers(members: readonly NodeId[], property: Property): Prop
     },
   });
   const holds: Property["holds"] = (world) => property.holds(restrictWorld(world));
-  return { ...property, name: `${property.name} (${members.join(", ")})`, holds };
+  const { step, atEnd } = property;
+  return {
+    ...property,
+    name: `${property.name} (${members.join(", ")})`,
+    holds,
+    ...(step && {
+      step: { ...step, read: (state, node) => (members.includes(node) ? step.read(state, node) : undefined) },
+    }),
+    ...(atEnd && { atEnd: (world) => atEnd(restrictWorld(world)) }),
+  };
 }

@@ -17,6 +17,8 @@ export interface TraceJudgement {
   readonly neverHeld: readonly string[];
   /** The `canAlwaysReach` properties, which a single run cannot decide. */
   readonly notJudged: readonly string[];
+  /** Remarks on the properties that had no verdict, if there are any. */
+  readonly remarks?: readonly string[];
 }
 
 /**
@@ -37,14 +39,21 @@ export function judgeTrace(run: Traced, properties: readonly Property[], nodes: 
   const checker = new Properties(properties, world, () => `at ${atMs} ms`);
   let violation: TraceJudgement["violation"];
   for (let index = 0; index < events.length && violation === undefined; index++) {
-    atMs = events[index]!.at;
-    world.apply(events[index]!);
+    const event = events[index]!;
+    atMs = event.at;
+    world.apply(event);
+    const isStep = event.kind === "start" || event.kind === "deliver" || event.kind === "timer";
+    if (isStep && event.effectsKept === undefined && nodes.includes(event.node))
+      checker.noteStep(event.node, world.state(event.node), event.kind === "start");
     if (!world.allNodesStarted || isEffect(events[index + 1])) continue;
     checksMade += 1;
     const failure = checker.judge();
     violation = failure && { ...failure, atMs };
   }
-  return { looks: checksMade, violation, neverHeld: checker.neverHeld, notJudged: checker.notJudged };
+  const finalFailure = violation ? undefined : checker.judgeHistory();
+  if (finalFailure) violation = { ...finalFailure, atMs };
+  const { neverHeld, notJudged, remarks } = checker;
+  return { looks: checksMade, violation, neverHeld, notJudged, ...(remarks.size > 0 && { remarks: [...remarks] }) };
 }
 
 const isEffect = (event: TraceEvent | undefined): boolean =>

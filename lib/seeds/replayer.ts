@@ -63,6 +63,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     this.cluster = new Cluster(nodes, this.recording, this, seed);
     this.world = new SimulatedWorld(this.cluster, this);
     this.properties = new Properties(properties, this.world, () => `after move ${this.now}`);
+    if (this.properties.judgesSteps) this.cluster.stepJudge = this.properties;
     for (const node of nodes) {
       if (!this.isOver && !down.includes(node.id)) this.boot(node, ownField(boots, node.id) ?? {});
     }
@@ -196,12 +197,19 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   }
 
   private checkProperties(node?: NodeId): void {
-    const violation = this.isOver ? undefined : this.properties.judge();
+    const violation = this.isOver ? undefined : (this.properties.judge() ?? this.properties.judgeHistory());
     if (!violation) return;
     const { property: name, what: sentence } = violation;
     const nodeField = node === undefined ? {} : { node };
     this.wrong = { kind: "violation", name, sentence, ...nodeField };
     this.recording.add({ ...violationEvent(this.now, name, sentence), ...nodeField });
+  }
+
+  /** Lets a run that has violated a property go on, under the remaining properties. */
+  resume(): void {
+    if (this.wrong?.kind !== "violation") return;
+    this.properties.dismiss(this.wrong.name);
+    this.wrong = undefined;
   }
 
   /** Ends the run with a goal that can no longer be reached. */

@@ -19,7 +19,7 @@ export class ScheduledRun implements Traced {
   readonly protocols: { readonly [node: NodeId]: AnyProtocol };
   /** The moves as plain data, for `playSchedule`. */
   readonly schedule: Schedule;
-  /** The property that failed, or the handler; undefined if nothing went wrong. */
+  /** The property that failed last, or the handler; undefined if nothing went wrong. */
   readonly property?: string;
   /** The failure at the end of the run, in one sentence. */
   readonly sentence: string;
@@ -51,9 +51,14 @@ export class ScheduledRun implements Traced {
     const downCount = replay.events.filter(
       (event) => event.kind === "crash" && schedule.down?.includes(event.node),
     ).length;
+    let failure = replay.wrong;
+    let failingStep: StepDescription | undefined;
     const steps = schedule.moves.map((move, index) => {
+      // A stored schedule plays whole, even under properties that fail earlier than those it was made with.
+      replay.resume();
       const step = describedReplay.play(move);
       if (!step) throw impossibleMoveError(explainImpossibleMove(replay, move), move, index);
+      if (replay.wrong) [failure, failingStep] = [replay.wrong, step];
       return step;
     });
     this.#steps = steps;
@@ -61,8 +66,9 @@ export class ScheduledRun implements Traced {
     this.trace = traceOf(replay, schedule.moves, caption);
     this.protocols = participants.protocols;
     this.schedule = schedule;
-    if (replay.wrong) this.property = replay.wrong.name;
-    this.sentence = describeFailure(replay.wrong, steps.at(-1));
+    failure = replay.wrong ?? failure;
+    if (failure) this.property = failure.name;
+    this.sentence = describeFailure(failure, replay.wrong ? steps.at(-1) : failingStep);
     this.size = eventCount(this.trace) - downCount;
     this.lines = steps.map(({ line }) => line);
     this.headlines = steps.map(({ event }) => event);

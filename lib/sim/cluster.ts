@@ -23,6 +23,8 @@ export class Cluster<Node extends SimulatedNode> {
   readonly remarks = new Remarks();
   /** Detects objects that `start` gives to several nodes, and that handlers then change. */
   readonly sharedParts = new SharedParts();
+  /** Sees each node's state after its handler has run: null if the node crashed within it. */
+  stepJudge: { noteStep(node: NodeId, state: Data, isStart: boolean): void } | undefined;
   private readonly byName: ReadonlyMap<NodeId, Node>;
   private readonly effects: Effects<Node>;
   /** Calls the protocols' handlers, and passes what they request through `out` to `effects`. */
@@ -159,6 +161,7 @@ export class Cluster<Node extends SimulatedNode> {
         recording.columns.extend(eventIndex, { effectsKept: crash.effects - Math.max(0, effects.left) });
       this.crash(node, crash.saved, crash);
     }
+    this.stepJudge?.noteStep(node.id, node.state, input.kind === "start");
     effects.watcher?.ends();
   }
 

@@ -6,6 +6,7 @@ import type { Data } from "../../model/data";
 import { always } from "../../protocol";
 import { playSchedule } from "../../seeds";
 import type { Move, ScheduledRun } from "../../seeds";
+import { ScheduleReplayer } from "../../seeds/replayer";
 import type { SimulateOptions } from "../../sim";
 import { dataText as shortText } from "../../trace/format-value";
 import type { Answer } from "../realm/answer";
@@ -251,14 +252,9 @@ function playUntilViolation(options: SimulateOptions, moves: readonly Move[], ex
   return playLongestPrefix(options, moves) ?? fullRun;
 }
 
-/** Plays the longest possible prefix of the moves: the correct protocol may not allow all of them. */
+/** Plays the moves up to the first violation, as far as they are possible: the correct protocol may not allow all. */
 function playLongestPrefix(options: SimulateOptions, moves: readonly Move[]): ScheduledRun | undefined {
-  for (let length = moves.length; length > 0; length--) {
-    try {
-      return playSchedule(options, { moves: moves.slice(0, length) });
-    } catch (error) {
-      if (!(error instanceof RangeError)) throw error;
-    }
-  }
-  return undefined;
+  const replay = new ScheduleReplayer(playSchedule(options, { moves: [] }).participants, {}, { trace: false });
+  for (const move of moves) if (!replay.play(move)) break;
+  return replay.now === 0 ? undefined : playSchedule(options, { moves: moves.slice(0, replay.now) });
 }

@@ -5,9 +5,9 @@
  * whose rules AC1 to AC5 the properties are.
  */
 import { ownField } from "../../model/data";
-import { always, canAlwaysReach, sometimes } from "../../protocol";
+import { always, canAlwaysReach, everyStep, sometimes } from "../../protocol";
 import type { NodeId, NodeView, Out, Property, World } from "../../protocol";
-import { option } from "../define";
+import { listedLast, option } from "../define";
 
 /** The outcome of a transaction. */
 export type Outcome = "commit" | "abort";
@@ -71,19 +71,57 @@ export function commitView(role: string, phase: string): NodeView {
 /** The part of a node's state that properties read. `forgotten`: all have acknowledged the node's decision. */
 type PhaseState = { phase: string };
 type SavedLog = { record: string };
-type CommitWorld = World<PhaseState, null, SavedLog>;
+type VoteMessage = { kind: string; yes?: boolean } | null;
+type CommitWorld = World<PhaseState, VoteMessage, SavedLog>;
 
 /** A node's phase, or its saved log record while it is down. */
 function phaseOf(world: CommitWorld, node: NodeId): string | undefined {
   return world.state(node)?.phase ?? world.saved(node)?.record;
 }
 
-/** AC1 and AC2: all nodes that decide reach the same outcome, including those that have crashed. */
+/** AC1: all nodes that decide reach the same outcome, including those that have crashed. */
 export const agreement: Property = always<PhaseState, null, SavedLog>("no two nodes decide differently", (world) => {
   const committed = world.nodes.find((node) => phaseOf(world, node) === "commit");
   const aborted = world.nodes.find((node) => phaseOf(world, node) === "abort");
   return !committed || !aborted || `${committed} has committed, but ${aborted} has aborted`;
 });
+
+/** AC2: a decision is final. A coordinator may forget it. */
+export const decisionIsFinal: Property = everyStep(
+  "no node changes its decision",
+  (state: PhaseState) => state.phase,
+  (before, after, node) =>
+    !isOutcome(before) || after === "forgotten" || `${node} had decided to ${before}, but its phase is now "${after}"`,
+);
+
+/** AC3: the transaction commits only if all have voted yes. */
+export function commitIsUnanimous(participants: readonly NodeId[], votes: Votes): Property {
+  return always<PhaseState, VoteMessage, SavedLog>("a commit needs a yes from every participant", (world) => {
+    const committed = world.nodes.find((node) => phaseOf(world, node) === "commit");
+    if (committed === undefined) return true;
+    for (const participant of participants) {
+      const objection = world.nodes.includes(participant) && objectionOf(world, participant, votes);
+      if (objection) return `${committed} has committed, but ${participant} ${objection}`;
+    }
+    return true;
+  });
+}
+
+/** What shows that a participant has not voted yes, if anything. */
+function objectionOf(world: CommitWorld, participant: NodeId, votes: Votes): string | undefined {
+  const phase = phaseOf(world, participant);
+  if (phase === "working") {
+    // Three-phase commit saves no vote, so a participant without a log may have voted before a crash.
+    const isUnasked = world.messages.some(({ to, message }) => to === participant && message?.kind === "CanCommit");
+    if (isUnasked || world.saved(participant) !== null) return "has not voted";
+  }
+  const intention = intentionOf(votes, participant);
+  if (intention === "no" || phase === "aborted") return "cannot commit";
+  // Once a participant knows more than its own vote, its answer to a repeated request no longer counts.
+  if (intention === "yes" || (phase !== "prepared" && phase !== "uncertain")) return undefined;
+  const sent = world.messages.filter(({ from, message }) => from === participant && message?.kind === "Vote");
+  return sent.length > 0 && sent.every(({ message }) => !message?.yes) ? "has voted no" : undefined;
+}
 
 /** AC4, weakened: some run commits. Without this property, nodes that always abort would pass. */
 export const commitIsPossible: Property = sometimes<PhaseState>("every node commits", (world) => {
@@ -99,5 +137,13 @@ export const nobodyIsBlocked: Property = canAlwaysReach<PhaseState>("every runni
   }),
 );
 
-/** What the contract of every commit protocol promises. */
-export const commitClaims = { safety: [agreement, commitIsPossible], liveness: [nobodyIsBlocked] };
+/** What every commit protocol promises, whatever its options. */
+export const commitClaims = {
+  safety: [agreement, commitIsPossible, ...listedLast(decisionIsFinal)],
+  liveness: [nobodyIsBlocked],
+};
+
+/** AC1 to AC5, for these participants. */
+export function commitClaimsFor(participants: readonly NodeId[], votes: Votes): typeof commitClaims {
+  return { ...commitClaims, safety: [...commitClaims.safety, ...listedLast(commitIsUnanimous(participants, votes))] };
+}

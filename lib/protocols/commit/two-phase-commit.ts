@@ -26,7 +26,7 @@
  */
 import { ownField } from "../../model/data";
 import type { NodeId, Out, Protocol } from "../../protocol";
-import { canCommit, commitClaims, commitOptions, commitView, isOutcome } from "./atomic-commitment";
+import { canCommit, commitClaimsFor, commitOptions, commitView, isOutcome } from "./atomic-commitment";
 import type { Outcome } from "./atomic-commitment";
 import { byKind, crashRecovery, option } from "../define";
 import type { ConfigOf, HandlersOf, OptionsOf } from "../define";
@@ -275,6 +275,10 @@ export function plainTwoPhaseCommit(config: Config): TwoPhaseCommit {
       else if (timer === "prepare" || timer === "inquire") config.rules.participantTimeout(state, timer, out, config);
     },
     view: (state) => commitView(state.role, state.phase),
-    contract: { ...crashRecovery, ...commitClaims, source: "Bernstein, Hadzilacos and Goodman 1987, section 7.4" },
+    contract: {
+      ...crashRecovery,
+      ...commitClaimsFor(config.participants, config.votes),
+      source: "Bernstein, Hadzilacos and Goodman 1987, section 7.4",
+    },
   };
 }

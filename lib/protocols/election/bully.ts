@@ -19,7 +19,7 @@
  */
 import { always, canAlwaysReach, sometimes } from "../../protocol";
 import type { NodeId, Out, Property, Protocol } from "../../protocol";
-import { option, readOptions } from "../define";
+import { listedLast, option, readOptions } from "../define";
 import type { ConfigOf, Members, OptionsOf } from "../define";
 
 /** Is anybody above me there? */
@@ -167,7 +167,7 @@ export function bully(options: BullyOptions = {}): Bully {
       // Without halting, an old coordinator's announcement can arrive after that of a restarted node.
       failures: config.halt ? "recovery" : "stop",
       links: { loss: false, duplication: true, reordering: config.halt },
-      safety: [oneCoordinator, coordinatorIsElected],
+      safety: [oneCoordinator, coordinatorIsElected, ...listedLast(highestLeads(config.members))],
       liveness: [canAgree],
       source: "Garcia-Molina 1982, section III",
     },
@@ -189,6 +189,18 @@ export const oneCoordinator: Property = always<BullyState, BullyMessage>(
     return `${followers[0]!.self} follows ${followers[0]!.coordinator}, but ${other.self} follows ${other.coordinator}`;
   },
 );
+
+/** Once all nodes follow the same leader, this makes it the highest of them. */
+function highestLeads(members: readonly NodeId[]): Property {
+  return always<BullyState, BullyMessage>("no node follows a lower one", (world) => {
+    for (const node of world.nodes) {
+      const leader = world.state(node)?.coordinator ?? node;
+      const isLower = members.includes(leader) && members.indexOf(leader) < members.indexOf(node);
+      if (isLower) return `${node} follows ${leader}, which ranks below it`;
+    }
+    return true;
+  });
+}
 
 export const coordinatorIsElected: Property = sometimes<BullyState>("every node follows the same leader", (world) => {
   const states = world.nodes.flatMap((node) => world.state(node) ?? []);

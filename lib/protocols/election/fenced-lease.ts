@@ -149,7 +149,7 @@ function fencedStorage(fencing: boolean): Storage {
     // The contract assumes fencing. A storage without fencing has it too, so that a checker shows the violation.
     contract: {
       ...crashRecovery,
-      safety: [noWriteByAnOldHolder, bothHoldersWrite],
+      safety: [noWriteByAnOldHolder, bothHoldersWrite, tokensAreUnique],
       liveness: [],
       source: "Gray and Cheriton 1989; Kleppmann 2016",
     },
@@ -174,4 +174,18 @@ export const noWriteByAnOldHolder: Property = always<LeaseState, LeaseMessage, L
 export const bothHoldersWrite: Property = sometimes<LeaseState, LeaseMessage, LeaseSaved>(
   "two holders write, one after the other",
   (world) => new Set(writesOf(world).map(({ by }) => by)).size > 1,
+);
+
+/** `noWriteByAnOldHolder` knows the newer holder by its token, so it relies on this. */
+const tokensAreUnique: Property = always<LeaseState, LeaseMessage, LeaseSaved>(
+  "no two holders write with the same token",
+  (world) => {
+    const holders = new Map<number, NodeId>();
+    for (const { by, token } of writesOf(world)) {
+      const other = holders.get(token) ?? by;
+      if (other !== by) return `${other} and ${by} both wrote with token ${token}`;
+      holders.set(token, by);
+    }
+    return true;
+  },
 );

@@ -15,7 +15,7 @@ import type { Data, Millis, NodeId, Out, Property, Protocol } from "../../protoc
 import { countOf } from "../../structures/record";
 import { isCoveredBy, tickVector } from "../../structures/vector-clock";
 import type { VectorClock } from "../../structures/vector-clock";
-import { option, protocolWith } from "../define";
+import { listedLast, option, protocolWith } from "../define";
 import type { ConfigOf, Members, OptionsOf, With } from "../define";
 
 /** A line of the chat. `clock` counts, for each sender, the messages that it comes after, itself included. */
@@ -149,30 +149,40 @@ function build(config: CausalBroadcastConfig, handlers: CausalBroadcastHandlers)
       time: "asynchronous",
       failures: "none",
       links: { loss: false, duplication: false, reordering: true },
-      safety: [causalOrderIsKept, somethingWaits],
+      safety: [causalOrderIsKept, somethingWaits, ...listedLast(seenOnce)],
       liveness: [allIsSeen(config)],
       source: "Birman, Schiper and Stephenson 1991, section 5.1",
     },
   };
 }
 
-/** No member sees a line before one that it comes after, by the clocks that were sent along. */
+/** A line's causes are what its speaker had seen before it. The clocks are not read, because they may be wrong. */
 export const causalOrderIsKept: Property = always<CausalBroadcastState>(
   "causes are seen before their effects",
   (world) => {
     for (const node of world.nodes) {
-      const seen = world.state(node)?.seen ?? [];
-      for (const [index, { from, text, clock }] of seen.entries()) {
-        const lateCause = seen
-          .slice(index + 1)
-          .find((other) => countOf(clock, other.from) >= countOf(other.clock, other.from));
-        if (lateCause)
-          return `${node} saw ${from}'s "${text}" before ${lateCause.from}'s "${lateCause.text}", which happened before it`;
+      const seenTexts = new Set<string>();
+      for (const { from, text } of world.state(node)?.seen ?? []) {
+        const ofSpeaker = world.nodes.includes(from) ? (world.state(from)?.seen ?? []) : [];
+        const saidAt = ofSpeaker.findIndex((line) => line.text === text);
+        const cause = ofSpeaker.find((line, index) => index < saidAt && !seenTexts.has(line.text));
+        if (cause)
+          return `${node} saw ${from}'s "${text}" before ${cause.from}'s "${cause.text}", which happened before it`;
+        seenTexts.add(text);
       }
     }
     return true;
   },
 );
+
+const seenOnce: Property = always<CausalBroadcastState>("no node sees a message twice", (world) => {
+  for (const node of world.nodes) {
+    const texts = world.state(node)?.seen.map(({ text }) => text) ?? [];
+    const repeated = texts.find((text, index) => texts.indexOf(text) < index);
+    if (repeated !== undefined) return `${node} saw "${repeated}" twice`;
+  }
+  return true;
+});
 
 const options = {
   /** The members of the chat. Default A, B and C. */

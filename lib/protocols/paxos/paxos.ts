@@ -22,12 +22,13 @@
  * missed a message does not ask; a ballot is a round and a node, ordered by round, then by name.
  */
 import { ownField } from "../../model/data";
-import { always, canAlwaysReach, sometimes } from "../../protocol";
+import { canAlwaysReach, sometimes } from "../../protocol";
 import type { Data, NodeId, NodeView, Out, Property, Protocol, World } from "../../protocol";
 import { majority } from "../../structures/quorum";
-import { byKind, crashRecovery, option, protocolWith } from "../define";
+import { byKind, crashRecovery, listedLast, option, protocolWith } from "../define";
 import type { ConfigOf, HandlersOf, Members, OptionsOf, With } from "../define";
 import { inFamily } from "../../model/family";
+import { agreement, validity } from "./chosen";
 
 // Messages
 
@@ -93,11 +94,12 @@ function propose(state: PaxosState, out: PaxosOut, config: PaxosConfig): void {
 
 /**
  * Phase 1b: promise to ignore lower ballots, and say what was accepted last. Saved before the reply. The paper asks for
- * a higher ballot; an equal one is a request that has come twice, and is answered again.
+ * a higher ballot; an equal one is a request that has come twice, and is answered again. Answering a lower ballot
+ * would be safe too, as long as `promised` stays.
  */
 function prepare(state: PaxosState, { ballot }: Prepare, from: NodeId, out: PaxosOut): void {
   const { acceptor } = state;
-  if (!out.guard("never promises a lower ballot", compareBallots(ballot, acceptor.promised) >= 0)) {
+  if (!out.guard("never lowers its promise", compareBallots(ballot, acceptor.promised) >= 0)) {
     return out.send(from, { kind: "Refused", ballot, promised: acceptor.promised! });
   }
   acceptor.promised = ballot;
@@ -173,21 +175,9 @@ function start(self: NodeId, saved: PaxosSaved | null, out: PaxosOut, settings: 
   return { self, acceptor, proposer, learner: { votes: [], chosen: null } };
 }
 
-// Properties
+// Properties. Agreement and validity are in `chosen.ts`.
 
-function learntValues(world: World<PaxosState>): readonly { node: NodeId; value: string }[] {
-  return world.nodes.flatMap((node) => {
-    const chosen = world.state(node)?.learner.chosen;
-    return chosen ? [{ node, value: JSON.stringify(chosen.value) }] : [];
-  });
-}
-
-/** Agreement: all learners that have learnt a value have the same one. */
-export const agreement: Property = always<PaxosState>("at most one value is chosen", (world) => {
-  const [first, ...others] = learntValues(world);
-  const other = others.find(({ value }) => value !== first!.value);
-  return !other || `${first!.node} has learnt ${first!.value}, but ${other.node} has learnt ${other.value}`;
-});
+export { agreement };
 
 const anyChosen = (world: World<PaxosState>): boolean => world.nodes.some((node) => world.state(node)?.learner.chosen);
 export const somethingIsChosen: Property = sometimes<PaxosState>("a value is chosen", anyChosen);
@@ -230,7 +220,7 @@ function build(settings: Settings, rules: PaxosHandlers): Paxos {
   const { members, learners, retryMs } = settings;
   const config = { members, learners, majority: majority(members.length), retryMs };
   // Agreement would also hold if nothing were ever chosen, so `somethingIsChosen` stands beside it.
-  const claims = { safety: [agreement, somethingIsChosen], liveness: [choiceIsPossible] };
+  const claims = { safety: [agreement, somethingIsChosen, ...listedLast(validity)], liveness: [choiceIsPossible] };
   return {
     name: "paxos",
     ...inFamily("paxos"),

@@ -1,15 +1,15 @@
 /**
- * Raft's properties, from figure 3 of the paper. Each is a claim about all servers at one moment. The bounds for
- * model checking are at the end.
+ * Raft's properties, from figure 3 of the paper. The bounds for model checking are at the end.
  *
  * Logs are compared in pairs. They are frozen and change one entry at a time, so what was found out about a pair is
  * cached until one of the two changes.
  */
-import { sameData } from "../../model/data";
-import { always, canAlwaysReach, sometimes } from "../../protocol";
+import { equalData, sameData } from "../../model/data";
+import { always, canAlwaysReach, everyStep, sometimes } from "../../protocol";
 import type { NodeId, Property, World } from "../../protocol";
 import { entryAt, lastIndex } from "../../structures/log";
 import type { ChunkedLog } from "../../structures/log";
+import type { Machine } from "./key-value";
 import type { Entry } from "./raft";
 import { electionSafety } from "./raft-election";
 import type { RaftState } from "./types";
@@ -46,6 +46,26 @@ function compareUncached(left: Log, right: Log): Comparison {
   return { firstDifference, lastAgreement };
 }
 
+type Stored = Pick<RaftState, "log" | "snapshot">;
+
+const termAt = ({ log, snapshot }: Stored, index: number): number | undefined =>
+  index === log.base ? snapshot?.term : entryAt(log, index)?.term;
+
+/** The first index at which two servers are known to differ. A snapshot still has the term of its last entry. */
+function firstDifferenceOf(left: Stored, right: Stored): number {
+  const base = Math.max(left.log.base, right.log.base);
+  if (base > 0) {
+    const term = termAt(left, base);
+    const otherTerm = termAt(right, base);
+    if (term !== undefined && otherTerm !== undefined && term !== otherTerm) return base;
+  }
+  return left.log === right.log ? Infinity : compare(left.log, right.log).firstDifference;
+}
+
+/** The first index at which `server` lacks the entry of `other`, or has no entry at all. */
+const firstMissing = (server: Stored, other: Stored): number =>
+  Math.min(firstDifferenceOf(server, other), lastIndex(server.log) + 1);
+
 /** The servers that are up. Clients have no log. */
 function serversOf(world: World<RaftState>): readonly RaftState[] {
   const servers: RaftState[] = [];
@@ -75,7 +95,9 @@ export const logMatching: Property = always<RaftState>(
   "logs that agree at one index agree at all earlier ones",
   (world) =>
     checkPairs(world, (left, right) => {
-      const { firstDifference, lastAgreement } = compare(left.log, right.log);
+      const firstDifference = firstDifferenceOf(left, right);
+      if (firstDifference === Infinity) return undefined;
+      const { lastAgreement } = compare(left.log, right.log);
       if (firstDifference > lastAgreement) return undefined;
       return `${left.self} and ${right.self} agree at index ${lastAgreement} but differ at index ${firstDifference}`;
     }),
@@ -85,7 +107,7 @@ export const stateMachineSafety: Property = always<RaftState>(
   "no two servers apply different commands at the same index",
   (world) =>
     checkPairs(world, (left, right) => {
-      const { firstDifference } = compare(left.log, right.log);
+      const firstDifference = firstDifferenceOf(left, right);
       if (firstDifference > left.commitIndex || firstDifference > right.commitIndex) return undefined;
       return `${left.self} and ${right.self} have applied different entries at index ${firstDifference}`;
     }),
@@ -94,7 +116,7 @@ export const stateMachineSafety: Property = always<RaftState>(
 /** Describes an entry that `other` has committed and a leader of the same or a later term lacks, if any. */
 function findMissingEntry(leader: RaftState, other: RaftState): string | undefined {
   if (leader.role !== "leader" || leader.currentTerm < other.currentTerm) return undefined;
-  const missing = Math.min(compare(leader.log, other.log).firstDifference, lastIndex(leader.log) + 1);
+  const missing = firstMissing(leader, other);
   if (missing > other.commitIndex) return undefined;
   return `${leader.self} leads term ${leader.currentTerm}, but lacks the entry that ${other.self} has committed at index ${missing}`;
 }
@@ -104,8 +126,50 @@ export const leaderCompleteness: Property = always<RaftState>("a leader has ever
   checkPairs(world, (left, right) => findMissingEntry(left, right) ?? findMissingEntry(right, left)),
 );
 
-/** Four of the five safety properties in figure 3. The fifth, that a leader only appends, covers steps, not states. */
+/** The four properties of figure 3 that are about states. The contract of `raft()` has the fifth too, and more. */
 export const raftSafety: readonly Property[] = [electionSafety, logMatching, leaderCompleteness, stateMachineSafety];
+
+/** For two machines, the commit index at which they were last found equal. Only applying an entry changes one. */
+const equalAt = new WeakMap<Machine, WeakMap<Machine, number>>();
+
+function findUnequalMachines(left: RaftState, right: RaftState): string | undefined {
+  const { commitIndex, machine } = left;
+  if (commitIndex !== right.commitIndex || machine === right.machine) return undefined;
+  if (!equalAt.has(machine)) equalAt.set(machine, new WeakMap());
+  const known = equalAt.get(machine)!;
+  if (known.get(right.machine) !== commitIndex && !equalData(machine, right.machine))
+    return `${left.self} and ${right.self} have committed up to index ${commitIndex}, but their state machines differ`;
+  known.set(right.machine, commitIndex);
+  return undefined;
+}
+
+/** State machine replication. Unlike the logs, the machines also show the entries that snapshots have replaced. */
+export const sameMachine: Property = always<RaftState>("equal logs give equal state machines", (world) =>
+  checkPairs(world, findUnequalMachines),
+);
+
+export const leaderAppendOnly: Property = everyStep(
+  "a leader only appends to its log",
+  ({ role, currentTerm, log, snapshot }: RaftState) =>
+    role === "leader" && log ? { currentTerm, log, snapshot } : undefined,
+  (before, after, node) => {
+    const missing = firstMissing(after, before);
+    if (after.currentTerm !== before.currentTerm || missing > lastIndex(before.log)) return true;
+    return `${node} leads term ${after.currentTerm}, and has removed its entry at index ${missing}`;
+  },
+);
+
+/** State machine safety over time: a server that replaces a committed entry agrees with the others again. */
+export const committedStays: Property = everyStep(
+  "no server removes an entry that it has committed",
+  ({ commitIndex, log, snapshot }: RaftState) =>
+    commitIndex === undefined ? undefined : { commitIndex, log, snapshot },
+  (before, after, node) => {
+    const missing = firstMissing(after, before);
+    if (missing > Math.min(before.commitIndex, lastIndex(before.log))) return true;
+    return `${node} has removed the entry that it had committed at index ${missing}`;
+  },
+);
 
 export const somethingIsCommitted: Property = sometimes<RaftState>("an entry is committed", (world) =>
   serversOf(world).some((server) => server.commitIndex > 0),

@@ -103,7 +103,7 @@ export function boot(server: Election, firstLeader: NodeId | null): void {
 
 // Properties
 
-/** Election safety: figure 3 of the paper. */
+/** Election safety: figure 3 of the paper. An AppendEntries in flight shows a leader that has since left office. */
 export const electionSafety: Property = always<RaftElectionState>("at most one leader per term", (world) => {
   const leaders = new Map<number, NodeId>();
   for (const node of world.nodes) {
@@ -112,6 +112,14 @@ export const electionSafety: Property = always<RaftElectionState>("at most one l
     const other = leaders.get(state.currentTerm);
     if (other !== undefined) return `${other} and ${node} both lead term ${state.currentTerm}`;
     leaders.set(state.currentTerm, node);
+  }
+  if (leaders.size === 0) return true;
+  for (const { from, message } of world.messages) {
+    const request = message as RaftElectionMessage | null;
+    if (request?.kind !== "AppendEntries") continue;
+    const leader = leaders.get(request.term) ?? from;
+    if (leader === from || !world.nodes.includes(from)) continue;
+    return `${leader} leads term ${request.term}, but ${from} has also sent AppendEntries for that term`;
   }
   return true;
 });

@@ -15,6 +15,7 @@
 import { always, sometimes } from "../../protocol";
 import type { Data, NodeId, Out, Property, Protocol, World } from "../../protocol";
 import { crashRecovery, option, protocolWith } from "../define";
+import { linearizableRegister } from "../history-properties";
 import type { ConfigOf, Handler, OptionsOf, With } from "../define";
 
 /** Orders the values: by number, then by the writer's name. */
@@ -206,7 +207,8 @@ export const abdRegister = abdRegisterWith({});
 
 function build(config: AbdConfig, handlers: AbdHandlers): { readonly [node: NodeId]: AbdReplica | AbdClient } {
   const nodes: Record<NodeId, AbdReplica | AbdClient> = {};
-  for (const replica of config.replicas) nodes[replica] = abdReplica(handlers, config);
+  const safety = [abdTagsAreUnique, abdValueIsStored, linearizableRegister(config)];
+  for (const replica of config.replicas) nodes[replica] = abdReplica(handlers, config, safety);
   for (const client of Object.keys(config.clients)) {
     if (config.replicas.includes(client))
       throw new RangeError(`clients has ${client}; a client must not have the name of a replica`);
@@ -215,7 +217,7 @@ function build(config: AbdConfig, handlers: AbdHandlers): { readonly [node: Node
   return nodes;
 }
 
-function abdReplica(handlers: AbdHandlers, config: AbdConfig): AbdReplica {
+function abdReplica(handlers: AbdHandlers, config: AbdConfig, safety: readonly Property[]): AbdReplica {
   return {
     name: "ABD replica",
     start: (_self, saved) => ({
@@ -232,7 +234,7 @@ function abdReplica(handlers: AbdHandlers, config: AbdConfig): AbdReplica {
     }),
     contract: {
       ...crashRecovery,
-      safety: [abdTagsAreUnique, abdValueIsStored],
+      safety,
       liveness: [],
       source: "Attiya, Bar-Noy and Dolev 1995, section 3; Lynch and Shvartsman 1997",
     },

@@ -15,12 +15,13 @@
  */
 import { ownField } from "../../model/data";
 import { replaceRules } from "../../options/errors";
-import { always, canAlwaysReach, sometimes } from "../../protocol";
+import { always, canAlwaysReach, everyStep, sometimes } from "../../protocol";
 import type { Data, NodeId, Out, Property, Protocol, World } from "../../protocol";
-import { compareVectors, mergeVectors } from "../../structures/vector-clock";
+import { compareVectors, isCoveredBy, mergeVectors } from "../../structures/vector-clock";
 import type { VectorClock } from "../../structures/vector-clock";
-import { crashRecovery, option, readOptions } from "../define";
+import { crashRecovery, listedLast, option, readOptions } from "../define";
 import type { ConfigOf, OptionsOf } from "../define";
+import { readsAreWritten } from "../history-properties";
 
 /** How a conflict between concurrent writes is resolved. */
 export type ConflictRule = "last write wins" | "keep all";
@@ -139,7 +140,15 @@ export function multiLeaderWith(
   return (options) => {
     const config = configOf(options, replaced);
     const nodes: Record<NodeId, MultiLeaderNode> = {};
-    for (const replica of config.replicas) nodes[replica] = replicaOf(config);
+    const keepsAll = config.conflicts === "keep all";
+    const safety = [
+      quietMeansEqual,
+      somethingIsStored,
+      ...(keepsAll ? listedLast(siblingsAreKept) : []),
+      // A merge of the caller's own may combine two values into a new one.
+      ...(replaced.merge ? [] : listedLast(readsAreWritten(config, keepsAll))),
+    ];
+    for (const replica of config.replicas) nodes[replica] = replicaOf(config, safety);
     for (const [client, operations] of Object.entries(config.clients)) nodes[client] = clientOf(operations, config);
     return nodes;
   };
@@ -248,7 +257,7 @@ function onReply(state: LeaderState, message: SpreadReply, from: NodeId, out: Mu
   if (state.behind.length === 0) out.cancelTimer("spread");
 }
 
-function replicaOf(config: Config): MultiLeaderNode {
+function replicaOf(config: Config, safety: readonly Property[]): MultiLeaderNode {
   return {
     name: "multi-leader replica",
     start(self, saved, out) {
@@ -278,7 +287,7 @@ function replicaOf(config: Config): MultiLeaderNode {
         : { role: state.role },
     contract: {
       ...crashRecovery,
-      safety: [quietMeansEqual, somethingIsStored],
+      safety,
       liveness: [replicasCanAgree],
       source: "Saito and Shapiro 2005, section 5",
     },
@@ -333,6 +342,16 @@ function replicasAgree(world: World<MultiLeaderState>): boolean {
   const [first, ...others] = leadersOf(world);
   return first !== undefined && others.every((other) => isSameSet(first.versions, other.versions));
 }
+
+/** What "keep all" promises. Replicas that all lose the same write would still converge. */
+const siblingsAreKept: Property = everyStep(
+  "a version is replaced only by one that has seen it",
+  (state: MultiLeaderState) => (state.role === "leader" ? state.versions : undefined),
+  (before, after, node) => {
+    const lost = before.find(({ seen }) => !after.some((kept) => isCoveredBy(seen, kept.seen)));
+    return !lost || `${node} has dropped ${JSON.stringify(lost.value)}, which none of its versions has seen`;
+  },
+);
 
 /** Convergence: when no messages or unacknowledged versions are left, all running replicas are equal. */
 export const quietMeansEqual: Property = always<MultiLeaderState>(

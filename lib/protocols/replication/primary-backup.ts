@@ -22,10 +22,13 @@
  * nobody else for the same again, so that a copy arrives where the request did. Where clients do, the memory has to
  * travel with the log (`raft`).
  */
+import { equalData } from "../../model/data";
 import { always, sometimes } from "../../protocol";
 import type { Data, Millis, NodeId, Out, Property, Protocol, World } from "../../protocol";
 import { countOf } from "../../structures/record";
+import { checkSession } from "../../verify/history/session";
 import { crashRecovery, option, protocolWith } from "../define";
+import { namedIn, ofHistory, readsAreRegular, readsAreWritten, verdictFrom } from "../history-properties";
 import type { ConfigOf, OptionsOf, With } from "../define";
 
 // Messages and state
@@ -254,7 +257,8 @@ function build(config: PrimaryBackupConfig): ReturnType<typeof primaryBackup> {
   if (invalidPromotion)
     throw new RangeError(`promotions names ${invalidPromotion.node}; the replicas are ${config.replicas.join(", ")}`);
   const nodes: Record<NodeId, Replica | PrimaryBackupClient> = {};
-  for (const replica of config.replicas) nodes[replica] = replicaOf(config);
+  const safety = safetyFor(config);
+  for (const replica of config.replicas) nodes[replica] = replicaOf(config, safety);
   for (const [client, operations] of Object.entries(config.clients)) nodes[client] = clientOf(operations, config);
   return nodes;
 }
@@ -373,7 +377,7 @@ function replicateReply(
   if (others.every((peer) => state.copied[peer] === state.log.length)) out.cancelTimer("send");
 }
 
-function replicaOf(config: PrimaryBackupConfig): Replica {
+function replicaOf(config: PrimaryBackupConfig, safety: readonly Property[]): Replica {
   return {
     name: "primary-backup replica",
     start(self, saved, out) {
@@ -406,11 +410,24 @@ function replicaOf(config: PrimaryBackupConfig): Replica {
     view: ({ role, epoch, log }) => ({ role, fields: { epoch, log } }),
     contract: {
       ...crashRecovery,
-      safety: config.mode === "synchronous" ? [acknowledgedIsKept, writeIsAcknowledged] : [writeIsAcknowledged],
+      safety,
       liveness: [],
       source: "Alsberg and Day 1976, section 3",
     },
   };
+}
+
+function safetyFor(config: PrimaryBackupConfig): readonly Property[] {
+  const isSynchronous = config.mode === "synchronous";
+  const safety = [...(isSynchronous ? [acknowledgedIsKept] : []), writeIsAcknowledged, readsAreWritten(config)];
+  // A fail-over may lose what a client has seen.
+  if (config.promotions.length > 0) return safety;
+  const sessions = (["read your writes", "monotonic reads"] as const).map((guarantee) =>
+    ofHistory(guarantee, namedIn(config), (history) =>
+      verdictFrom(checkSession(history, guarantee, { time: "order" })),
+    ),
+  );
+  return [...safety, ...(isSynchronous ? [readsAreRegular(config)] : []), ...(config.carryPosition ? sessions : [])];
 }
 
 /** The acknowledged writes that the primary of the highest epoch does not have. Values must differ. */
@@ -425,7 +442,9 @@ export function lostWrites(world: World<PrimaryBackupState>): readonly Data[] {
     (node) => (world.state(node) ?? world.saved(node)) as { acknowledged?: Data[] } | null,
   );
   const acknowledged = clients.flatMap((client) => client?.acknowledged ?? []);
-  return acknowledged.filter((value) => !primary.log.includes(value));
+  return acknowledged.filter(
+    (value) => !primary.log.includes(value) && !primary.log.some((kept) => equalData(kept, value)),
+  );
 }
 
 /** No acknowledged write is lost. True in synchronous mode; in other modes only if the right backup is promoted. */

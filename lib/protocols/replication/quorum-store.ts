@@ -19,6 +19,7 @@ import type { Data, NodeId, Out, Property, Protocol, World } from "../../protoco
 import { majority } from "../../structures/quorum";
 import { crashRecovery, option, protocolWith, readOptions } from "../define";
 import type { ConfigOf, OptionsOf, With } from "../define";
+import { readsAreRegular, readsAreWritten } from "../history-properties";
 
 // Versions, messages and state
 
@@ -348,8 +349,9 @@ function build(
   const duplicate = names.find((name, index) => names.indexOf(name) !== index);
   if (duplicate !== undefined) throw new RangeError(`${duplicate} plays two parts; each node needs its own name`);
   const nodes: Record<NodeId, QuorumReplica | QuorumClient> = {};
-  for (const replica of config.replicas) nodes[replica] = replicaOf("replica", config);
-  for (const standIn of config.standIns) nodes[standIn] = replicaOf("stand-in", config);
+  const safety = safetyFor(config);
+  for (const replica of config.replicas) nodes[replica] = replicaOf("replica", config, safety);
+  for (const standIn of config.standIns) nodes[standIn] = replicaOf("stand-in", config, safety);
   for (const client of Object.keys(config.clients)) nodes[client] = quorumClient(config);
   return nodes;
 }
@@ -425,7 +427,16 @@ function overlaps({ writeQuorum, readQuorum, replicas, standIns }: QuorumConfig)
   return writeQuorum + readQuorum > replicas.length && standIns.length === 0;
 }
 
-function replicaOf(role: "replica" | "stand-in", config: QuorumConfig): QuorumReplica {
+function safetyFor(config: QuorumConfig): readonly Property[] {
+  const ofAnyQuorums = [writtenValueIsRead, readsAreWritten(config)];
+  if (!overlaps(config)) return ofAnyQuorums;
+  // A later write gets a higher version only if it has the same writer, or if the two write quorums overlap.
+  const writers = Object.values(config.clients).filter((operations) => operations.some(({ kind }) => kind === "write"));
+  const ordersWrites = writers.length <= 1 || 2 * config.writeQuorum > config.replicas.length;
+  return [acknowledgedIsMetProperty(config), ...ofAnyQuorums, ...(ordersWrites ? [readsAreRegular(config)] : [])];
+}
+
+function replicaOf(role: "replica" | "stand-in", config: QuorumConfig, safety: readonly Property[]): QuorumReplica {
   return {
     name: `quorum store ${role}`,
     start(_self, saved, out) {
@@ -445,7 +456,7 @@ function replicaOf(role: "replica" | "stand-in", config: QuorumConfig): QuorumRe
     }),
     contract: {
       ...crashRecovery,
-      safety: overlaps(config) ? [acknowledgedIsMetProperty(config), writtenValueIsRead] : [writtenValueIsRead],
+      safety,
       liveness: [],
       source: "DeCandia et al. 2007, sections 4.5 and 4.6; Gifford 1979",
     },

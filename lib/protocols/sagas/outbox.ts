@@ -13,7 +13,7 @@
 import { ownField } from "../../model/data";
 import { always, canAlwaysReach, sometimes } from "../../protocol";
 import type { NodeId, Out, Property, Protocol, World } from "../../protocol";
-import { crashRecovery, option, protocolWith } from "../define";
+import { crashRecovery, listedLast, option, protocolWith } from "../define";
 import type { ConfigOf, OptionsOf, With } from "../define";
 
 /** The event that an order was placed. The order's name also serves as the message's id. */
@@ -117,7 +117,7 @@ function build({ orders, retryMs }: ConfigOf<typeof options>, rules: OutboxRules
     }),
     contract: {
       ...crashRecovery,
-      safety: [nothingInvented, packedOnce, somethingIsPacked],
+      safety: [nothingInvented, packedOnce, somethingIsPacked, ...listedLast(keptUntilPacked)],
       liveness: [nothingIsLost],
       source: "Richardson 2018, section 3.3.2",
     },
@@ -161,6 +161,20 @@ export const packedOnce: Property = always<OutboxState, OutboxMessage, OutboxSta
     return (
       parcels === orders ||
       `the warehouse has packed ${parcels} ${parcels === 1 ? "parcel" : "parcels"} and knows of ${orders} ${orders === 1 ? "order" : "orders"}`
+    );
+  },
+);
+
+/** `nothingIsLost` alone would pass as long as the network might still deliver an old copy of the message. */
+const keptUntilPacked: Property = always<OutboxState, OutboxMessage, OutboxState>(
+  "an order stays in the outbox until its parcel is packed",
+  (world) => {
+    const saved = world.saved(producer);
+    if (saved?.role !== "producer") return true;
+    const { seen } = consumerOf(world);
+    const lost = saved.placed.find((order) => !saved.outbox.includes(order) && !seen[order]);
+    return (
+      lost === undefined || `${lost} is not in the shop's saved outbox, and the warehouse has saved no parcel for it`
     );
   },
 );

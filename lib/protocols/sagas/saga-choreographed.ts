@@ -13,9 +13,9 @@
  * messages, and ten at once take 810.
  */
 import { ownField } from "../../model/data";
-import { canAlwaysReach, sometimes } from "../../protocol";
+import { always, canAlwaysReach, sometimes } from "../../protocol";
 import type { NodeId, Out, Property, Protocol, World } from "../../protocol";
-import { crashRecovery, option, protocolWith } from "../define";
+import { crashRecovery, listedLast, option, protocolWith } from "../define";
 import type { ConfigOf, OptionsOf, With } from "../define";
 import { booksBalance, deedsOf, isWhole, sagaSteps, serviceOptions, serviceRules, shippedIsPaid } from "./order-saga";
 import type { SagaStep, ServiceBooks, ServiceRules } from "./order-saga";
@@ -88,7 +88,7 @@ function build(config: Config): SagaChoreographed {
     view: (state) => ({ role: "service", fields: { left: state.books.left, ...state.books.deeds } }),
     contract: {
       ...crashRecovery,
-      safety: [booksBalance(config), shippedIsPaid, ordersAreDone(config.orders)],
+      safety: [booksBalance(config), shippedIsPaid, ordersAreDone(config.orders), ...listedLast(keptUntilHandled)],
       liveness: [ordersEnd(config.orders)],
       source: "Richardson 2018, section 4.2.1",
     },
@@ -171,6 +171,26 @@ function hasEnded(world: World, order: string): boolean {
   const [created, , , shipped] = deedsOf(world, order);
   return isWhole(world, order) && (shipped === "done" || created === "undone" || created === "refused");
 }
+
+/** `ordersEnd` alone would pass as long as the network might still deliver an old copy of the event. */
+const keptUntilHandled: Property = always<ChoreographyState, SagaEventMessage, ChoreographySaved>(
+  "an event stays in the outbox until its effect is saved",
+  (world) => {
+    for (const step of sagaSteps) {
+      const saved = world.saved(step);
+      if (saved === null) continue;
+      for (const [order, deed] of Object.entries(saved.books.deeds)) {
+        const event = deed === "done" ? "StepDone" : "StepFailed";
+        const receiver = neighbour(step, event);
+        if (receiver === undefined || Object.hasOwn(saved.outbox, order)) continue;
+        const effect = ownField(world.saved(receiver)?.books.deeds ?? {}, order);
+        if (event === "StepDone" ? effect !== undefined : effect !== "done") continue;
+        return `${event} for ${order} is not in the saved outbox of ${step}, and ${receiver} has not saved its effect`;
+      }
+    }
+    return true;
+  },
+);
 
 function ordersAreDone(orders: readonly string[]): Property {
   return sometimes("an order is completed", (world) => orders.some((order) => deedsOf(world, order)[3] === "done"));

@@ -18,7 +18,7 @@ import { canAlwaysReach, sometimes } from "../../protocol";
 import type { NodeId, Out, Property, Protocol } from "../../protocol";
 import { crashRecovery, option, protocolWith } from "../define";
 import type { ConfigOf, OptionsOf, With } from "../define";
-import { booksBalance, isWhole, sagaSteps, serviceOptions, serviceRules, shippedIsPaid } from "./order-saga";
+import { booksBalance, deedsOf, sagaSteps, serviceOptions, serviceRules, shippedIsPaid } from "./order-saga";
 import type { Deed, SagaStep, ServiceBooks, ServiceRules } from "./order-saga";
 
 /** Do your step for this order, or undo it. */
@@ -234,15 +234,17 @@ function isWilling(state: SagaServiceState, order: string, out: SagaOut, config:
   return out.choose([true, false]);
 }
 
-/** An order that the orchestrator considers finished is done at every service or at none. */
+/** An order that the orchestrator reports as done is done at every service, and a compensated one at none. */
 export const endedIsWhole: Property = {
   kind: "always",
   name: "a finished order is done at every service or at none",
   holds(world) {
-    const partial = Object.entries(ordersOf(world)).find(([order, { direction }]) => {
-      return (direction === "done" || direction === "compensated") && !isWhole(world, order);
-    });
-    return partial === undefined || `${partial[0]} is ${partial[1].direction}, but not at every service`;
+    for (const [order, { direction }] of Object.entries(ordersOf(world))) {
+      if (direction !== "done" && direction !== "compensated") continue;
+      const isAsReported = deedsOf(world, order).every((deed) => (deed === "done") === (direction === "done"));
+      if (!isAsReported) return `${order} is ${direction}, but not at every service`;
+    }
+    return true;
   },
 };
 

@@ -14,7 +14,7 @@
  */
 import { always, canAlwaysReach } from "../../protocol";
 import type { Contract, Data, NodeId, Out, Property, Protocol, World } from "../../protocol";
-import { option, readOptions } from "../define";
+import { listedLast, option, readOptions } from "../define";
 import type { OptionsOf } from "../define";
 import { remoteCall } from "./remote-call";
 import type { ClientState, RemoteCallClient, RemoteCallMessage, RemoteCallServer, ServerState } from "./remote-call";
@@ -121,6 +121,15 @@ export const paidAtMostOnce: Property = always<
   return times <= 1 || `the bank took the money ${times} times`;
 });
 
+const confirmedIsPaid: Property = always<ClientState | PaymentServiceState | ServerState, PaymentServiceMessage, Data>(
+  "a confirmed payment was made",
+  (world) => {
+    const state = world.state(client);
+    if (state?.role !== "client" || !state.outcomes.includes("done") || world.state(bank) === null) return true;
+    return paymentsOf(world).length > 0 || "the client was told that it has paid, but the bank has taken no money";
+  },
+);
+
 /** The shop can always learn whether the payment was made. Needs the options `reserve` and `resume`. */
 export const outcomeIsKnown: Property = canAlwaysReach<
   ClientState | PaymentServiceState | ServerState,
@@ -140,7 +149,7 @@ const contract: Contract = {
   // The shop asks again only after its own restart, so the bank must not miss a request.
   spared: [bank],
   links: { loss: false, duplication: true, reordering: true },
-  safety: [paidAtMostOnce],
+  safety: [paidAtMostOnce, ...listedLast(confirmedIsPaid)],
   liveness: [outcomeIsKnown],
   source: "Leach 2017",
 };

@@ -14,6 +14,8 @@ export interface CheckedProperty {
   readonly name: string;
   /** Returns true if the property holds, or else its failure message (empty if it gave none). */
   judge(): true | string;
+  /** For a property about steps: the same for the step that led to the current row, before it is canonicalised. */
+  readonly judgeStep?: () => true | string;
 }
 
 /**

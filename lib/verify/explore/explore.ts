@@ -11,7 +11,14 @@ import { HandlerError } from "../../step";
 import { adviceOnSize } from "./advice";
 import { boundsText } from "./bounds-text";
 import { explorationOf, mergedTimesText, stopText } from "./exploration";
-import type { Conclusion, Exploration, ExplorationFailure, Verdict, CheckedProperty } from "./exploration";
+import type {
+  Conclusion,
+  Counterexample,
+  Exploration,
+  ExplorationFailure,
+  Verdict,
+  CheckedProperty,
+} from "./exploration";
 import { adviceOn, counted } from "./limits";
 import { ModelSubject } from "./model-subject";
 import type { ExploreModelOptions, ExploreOptions, Fields } from "./options";
@@ -208,7 +215,7 @@ function verdictFromFinding(
   state: number,
   isInterrupted: boolean,
 ): VerdictFields {
-  const path = search.pathTo(state);
+  const path = search.pathToFinding(property, state);
   const diagnosis = property.kind === "canAlwaysReach" ? search.stuck(property, state) : undefined;
   const stepsText = `after ${counted(path.length - 1, "step")}`;
   const verdictFields: VerdictFields =
@@ -219,13 +226,25 @@ function verdictFromFinding(
     return {
       ...verdictFields,
       // `wayOn` is an example of how the stuck run continues.
-      run: search.subject.run(path, () => conclusionOf(property, diagnosis), diagnosis?.wayOn),
+      run: property.judgeStep
+        ? runToBrokenStep(search.subject, path, property)
+        : search.subject.run(path, () => conclusionOf(property, diagnosis), diagnosis?.wayOn),
     };
   } catch (error) {
     // An interrupted exploration may be unable to reconstruct the run.
     if (isInterrupted) return verdictFields;
     throw error;
   }
+}
+
+/** The run along `path` whose last step violates the property. */
+function runToBrokenStep(subject: Subject, path: readonly number[], property: CheckedProperty): Counterexample {
+  let verdict: true | string = true;
+  const isBroken = (): boolean => {
+    verdict = property.judgeStep!();
+    return verdict !== true;
+  };
+  return subject.run(path, () => conclusionOf({ ...property, judge: () => verdict }, undefined), undefined, isBroken);
 }
 
 /** The conclusion about a property. The run's last state must be the one currently loaded. */

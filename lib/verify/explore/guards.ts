@@ -1,5 +1,5 @@
 /** Disables ("knocks out") guards, the named conditions that handlers mark with `out.guard`, and validates names. */
-import { formerGuardNames } from "../../aliases/guards";
+import { formerGuardNames, formerNamesOf } from "../../aliases/guards";
 import { OptionError } from "../../options/errors";
 import { nearest } from "../../options/nearest";
 import { checkHandlers } from "../../options/protocols";
@@ -29,7 +29,7 @@ export function withoutGuards<GuardedProtocol extends AnyProtocol>(
     if (!reachedGuards.has(guard)) {
       const typo = typoFor(guard, names);
       if (typo !== undefined) throw new Refusal(`guard, but withoutGuards names ${typo}`);
-      reachedGuards.add(guard).add(formerGuardNames.get(guard) ?? guard);
+      for (const name of [guard, ...formerNamesOf(guard)]) reachedGuards.add(name);
     }
     return namesGuard(names, guard);
   };
@@ -91,11 +91,14 @@ const neverRenamedGuards: readonly string[] = [
   "writes a repeated request once",
 ];
 
+const legacyNames = new Set(formerGuardNames.values());
+const renamedGuards = [...formerGuardNames.keys()].filter((name) => !legacyNames.has(name));
+
 /** All guards of the library's protocols, and `save`, which stands for every save. */
-export const libraryGuards: ReadonlySet<string> = new Set(["save", ...formerGuardNames.keys(), ...neverRenamedGuards]);
+export const libraryGuards: ReadonlySet<string> = new Set(["save", ...renamedGuards, ...neverRenamedGuards]);
 
 /** The current and legacy names of the library's guards. */
-export const allLibraryGuardNames: ReadonlySet<string> = new Set([...libraryGuards, ...formerGuardNames.values()]);
+export const allLibraryGuardNames: ReadonlySet<string> = new Set([...libraryGuards, ...legacyNames]);
 
 /**
  * Returns a "did you mean" message if a name in `knockedOut` is a misspelling of this library guard. Otherwise the
@@ -140,5 +143,5 @@ export function remarkOnUnreachedGuards(
 export function namesGuard(names: { has(name: string): boolean }, guard: string): boolean {
   if (names.has(guard)) return true;
   const legacyName = formerGuardNames.get(guard);
-  return legacyName !== undefined && names.has(legacyName);
+  return legacyName !== undefined && namesGuard(names, legacyName);
 }

@@ -71,8 +71,13 @@ export class Cells {
     return this.parts(this.cells.left(cell));
   }
 
+  /** The id of the node's state, or `down`. */
+  stateId(cell: number): number {
+    return this.stateSavedPairs.left(this.slots.left(this.cells.left(cell)));
+  }
+
   isDown(cell: number): boolean {
-    return this.stateSavedPairs.left(this.slots.left(this.cells.left(cell))) === down;
+    return this.stateId(cell) === down;
   }
 
   /** The id of the cell's set of timers. */

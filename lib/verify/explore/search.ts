@@ -48,6 +48,10 @@ export class Search implements Visitor {
   readonly gauge: ResourceMonitor;
   /** For each property, the state where an `always` fails, a `sometimes` holds, or a goal is unreachable. */
   readonly findings: (number | undefined)[];
+  /** For each property that a step has violated, by its index: the state from which that step was taken. */
+  private readonly stepSources = new Map<number, number>();
+  /** The indices of the properties about steps. */
+  private readonly stepProperties: readonly number[];
   /** Each state's parent in the search tree; −1 for an initial state. */
   readonly parents = new Integers(1024);
   /** Each state's depth. Only in a depth-first search. */
@@ -82,6 +86,7 @@ export class Search implements Visitor {
     this.limits = limitsOf(setting);
     this.gauge = new ResourceMonitor(this.limits, setting.onProgress, setting.signal);
     this.findings = properties.map(() => undefined);
+    this.stepProperties = properties.flatMap(({ judgeStep }, index) => (judgeStep ? index : []));
     this.goals = properties.filter((property) => property.kind === "canAlwaysReach");
     if (this.goals.length > 0) this.graph = new Graph();
     if (setting.order === "depth-first") {
@@ -158,6 +163,8 @@ export class Search implements Visitor {
   /** The depth up to which every state was checked, or at which a violation ended the search. */
   get reached(): number {
     if (this.stop !== "violation") return this.depth;
+    const [source] = this.stepSources.values();
+    if (source !== undefined) return this.pathTo(source).length;
     return this.depths?.at(this.distinct - 1) ?? this.depth + (this.distinct > this.levelEnd ? 1 : 0);
   }
 
@@ -227,13 +234,33 @@ export class Search implements Visitor {
 
   /** Called for each generated state. Records it, and returns its id. */
   arrive(byFault = false): number {
+    const brokenByStep = this.stepProperties.length > 0 ? this.brokenByStep() : undefined;
     this.subject.canonicalise?.();
     this.generated++;
     const state = this.subject.states.add();
     if (state === this.parents.size) this.registerState(state);
     else if (this.depths && this.limits.depth !== undefined) this.revisitIfShorter(state);
     if (this.graph && this.currentState >= 0) this.graph.edge(state, byFault);
+    if (brokenByStep) this.noteBrokenStep(brokenByStep, state);
     return state;
+  }
+
+  /** The properties that the current step is the first to violate. Steps to known states count too. */
+  private brokenByStep(): readonly number[] | undefined {
+    let broken: number[] | undefined;
+    for (const index of this.stepProperties) {
+      if (this.findings[index] !== undefined) continue;
+      if (this.subject.properties[index]!.judgeStep!() !== true) (broken ??= []).push(index);
+    }
+    return broken;
+  }
+
+  private noteBrokenStep(properties: readonly number[], state: number): void {
+    for (const index of properties) {
+      this.findings[index] = state;
+      this.stepSources.set(index, this.currentState);
+    }
+    if (this.subject.setting.until !== "everything") this.stop ??= "violation";
   }
 
   /** Counts steps that were not taken because they lead to known states. */
@@ -263,7 +290,7 @@ export class Search implements Visitor {
   }
 
   private checkProperty(property: CheckedProperty, index: number, state: number): void {
-    if (property.kind === "canAlwaysReach") return;
+    if (property.kind === "canAlwaysReach" || property.judgeStep) return;
     const verdict = property.judge();
     if (property.kind === "sometimes") {
       if (verdict === true) this.findings[index] = state;
@@ -306,6 +333,12 @@ export class Search implements Visitor {
   stuck(property: CheckedProperty, state: number): StuckDiagnosis {
     const graph = this.graph!;
     return { wayOn: graph.wayOn(state), isSavedByFaults: graph.isSavedByFaults(state, this.goals.indexOf(property)) };
+  }
+
+  /** The path to a property's finding. If a step has violated the property, the path ends with that step. */
+  pathToFinding(property: CheckedProperty, state: number): readonly number[] {
+    const source = this.stepSources.get(this.subject.properties.indexOf(property));
+    return source === undefined ? this.pathTo(state) : [...this.pathTo(source), state];
   }
 
   /** The path from an initial state to `state`. */

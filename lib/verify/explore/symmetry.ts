@@ -18,7 +18,7 @@ export interface Exchangeable {
 }
 
 /** Creates and caches renamings (permutations of names), each with a unique id. */
-class Renamings {
+export class Renamings {
   private readonly cache = new Map<string, Renaming>();
 
   /** The renaming that takes `from[n]` to `to[n]`. */

@@ -1,10 +1,11 @@
 /** Judges `12-leader-election/split-brain`: the schedule is played with two votes of four, and with a majority. */
-import { brokenProtocols, electionSafety, grading, raftElection } from "distlab";
+import { brokenProtocols, grading, raftElection } from "distlab";
 import type { SimulateOptions } from "distlab";
+import { oneLeaderAtOnce } from "../two-leaders-at-once";
 
 const content = brokenProtocols.find(({ name }) => name === "wrong quorum")!;
-const wrong = { protocol: content.protocol, properties: [electionSafety] } as SimulateOptions;
-const correct = { protocol: raftElection({ members: 4 }), properties: [electionSafety] } as SimulateOptions;
+const wrong = { protocol: content.protocol, properties: [oneLeaderAtOnce] } as SimulateOptions;
+const correct = { protocol: raftElection({ members: 4 }), properties: [oneLeaderAtOnce] } as SimulateOptions;
 
 /** How many moves the shortest schedule has. */
 const par = 6;

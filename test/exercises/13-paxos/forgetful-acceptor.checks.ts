@@ -1,9 +1,15 @@
 /** Judges `13-paxos/forgetful-acceptor`: the schedule is played on nodes whose disks lose everything, and on good ones. */
-import { grading, paxos } from "distlab";
+import { always, grading, paxos } from "distlab";
 import type { PaxosState, SimulateOptions } from "distlab";
 
 const good = paxos({ proposals: { A: "Ann", C: "Bob" }, tries: 1, learners: ["A", "C"] });
-const properties = good.contract!.safety.filter(({ kind }) => kind === "always");
+/** The task asks for two learners that disagree, which is more than two majorities of acceptors. */
+const learnersAgree = always<PaxosState>("at most one value is chosen", (world) => {
+  const [ofA, ofC] = ["A", "C"].map((node) => world.state(node)?.learner.chosen);
+  if (!ofA || !ofC || ofA.value === ofC.value) return true;
+  return `A has learnt ${JSON.stringify(ofA.value)}, but C has learnt ${JSON.stringify(ofC.value)}`;
+});
+const properties = [learnersAgree];
 const forgetful: typeof good = { ...good, start: (self, _saved, out) => good.start(self, null, out) };
 const wrong = { protocol: forgetful, properties } as SimulateOptions;
 const correct = { protocol: good, properties } as SimulateOptions;

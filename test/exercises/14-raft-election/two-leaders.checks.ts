@@ -1,10 +1,11 @@
 /** Judges `14-raft-election/two-leaders`: the schedule is played on the cluster with the mistake, and on a correct one. */
-import { brokenProtocols, electionSafety, grading, raftElection } from "distlab";
+import { brokenProtocols, grading, raftElection } from "distlab";
 import type { SimulateOptions } from "distlab";
+import { oneLeaderAtOnce } from "../two-leaders-at-once";
 
 const forgetful = brokenProtocols.find(({ name }) => name === "forgotten vote")!;
-const wrong = { protocol: forgetful.protocol, properties: [electionSafety] } as SimulateOptions;
-const correct = { protocol: raftElection({ members: 3 }), properties: [electionSafety] } as SimulateOptions;
+const wrong = { protocol: forgetful.protocol, properties: [oneLeaderAtOnce] } as SimulateOptions;
+const correct = { protocol: raftElection({ members: 3 }), properties: [oneLeaderAtOnce] } as SimulateOptions;
 
 /** The length of the shortest run that there is. */
 const par = 8;

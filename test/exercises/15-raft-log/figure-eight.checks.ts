@@ -1,5 +1,5 @@
 /** Judges `15-raft-log/figure-eight`: the schedule is played on the cluster with the mistake, and on a correct one. */
-import { grading, raft, raftHandlers, raftWith } from "distlab";
+import { grading, raft, raftHandlers, raftSafety, raftWith } from "distlab";
 import type { RaftState, RaftOptions, RaftOut, SimulateOptions } from "distlab";
 
 const options: RaftOptions = { members: 3, firstLeader: "A", entriesPerMessage: 1 };
@@ -11,7 +11,7 @@ const hasty = raftWith({
   advanceCommit: (state, out, config) => raftHandlers.advanceCommit(state, careless(out), config),
 })(options);
 
-const properties = sound.contract!.safety.filter(({ kind }) => kind === "always");
+const properties = raftSafety;
 const wrong = { protocol: hasty, properties } as SimulateOptions;
 const correct = { protocol: sound, properties } as SimulateOptions;
 

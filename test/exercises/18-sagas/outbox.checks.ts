@@ -1,11 +1,10 @@
 /** Judges `18-sagas/outbox`: each rule by itself, then every run with a crash, and a bad network for a while. */
-import { always, grading, outbox } from "distlab";
+import { grading, outbox } from "distlab";
 import type {
   Data,
   Outbox,
   OutboxAnswer,
   OutboxConsumer,
-  OutboxMessage,
   OutboxProducer,
   OutboxRulesOut,
   OutboxState,
@@ -110,21 +109,6 @@ function shopWith(answer: grading.Answer, orders: number): Outbox {
 }
 
 const contract = outbox().contract!;
-
-/** Messages that stay on their way would make up for an order that has left the outbox too soon; this does not wait. */
-const keptUntilPacked = always<OutboxState, OutboxMessage, OutboxState>(
-  "an order stays in the outbox until its parcel is packed",
-  (world) => {
-    const [shopsDisk, warehousesDisk] = [world.saved("producer"), world.saved("consumer")];
-    if (shopsDisk?.role !== "producer") return true;
-    const seen = warehousesDisk?.role === "consumer" ? warehousesDisk.seen : {};
-    const lost = shopsDisk.placed.find((order) => !shopsDisk.outbox.includes(order) && !seen[order]);
-    return (
-      lost === undefined ||
-      `${lost} is no longer in the shop's saved outbox, and the warehouse has saved no parcel for it`
-    );
-  },
-);
 
 export default grading.exercise({
   kind: "write",
@@ -285,7 +269,7 @@ export default grading.exercise({
       hint: "At the moment of the crash, what has each side saved, and which messages are on their way?",
       explore: (answer) => ({
         protocol: shopWith(answer, 2),
-        properties: [...contract.safety, keptUntilPacked, ...contract.liveness],
+        properties: [...contract.safety, ...contract.liveness],
         network: "persistent",
         faults: { crashes: 1, restarts: 1 },
         limits: { states: 60_000 },

@@ -208,7 +208,7 @@ test("the states at the end of a run include what a repeated delivery did", asyn
   const source = solutionOf(id).replace("includes(order)) return;", "includes(order)) producer.outbox.pop();");
   const { checks } = await fromFile(grading.loadExercise(root, id), source);
   const { message, note } = checks.find(({ name }) => name.includes("every run"))!;
-  expect(message).toContain("no longer in the shop's saved outbox");
+  expect(message).toContain("not in the shop's saved outbox");
   expect(note).toContain("outbox: []");
 });
 

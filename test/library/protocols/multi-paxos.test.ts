@@ -122,7 +122,7 @@ function takeover(protocol: MultiPaxos, more: Partial<ExploreOptions> = {}): Ret
 describe("exhaustively: A leads, C takes over", () => {
   test.each([
     ["proposes accepted entries again", slotAgreement, 16],
-    ["never promises a lower ballot", slotAgreement, 16],
+    ["never lowers its promise", slotAgreement, 16],
     ["applies no entry after a gap", sameMachine, 21],
   ])("without '%s' that fails", { tags: "long" }, (guard, property, steps) => {
     const { counterexample } = takeover(multiPaxos({ firstLeader: "A" }), { knockedOut: [guard] });

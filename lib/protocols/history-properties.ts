@@ -1,0 +1,150 @@
+/**
+ * What stores promise their clients, as properties of the history. A simulation judges each once, at its end.
+ *
+ * Source: Herlihy and Wing, "Linearizability", TOPLAS 12(3), 1990; Lamport, "On interprocess communication", 1986
+ * (regular registers). Simplified: a history does not say which store an operation went to, so these properties are
+ * undecided in a system with nodes that are neither the store's nor its own clients.
+ */
+import { canonical } from "../model/data";
+import type { Data, NodeId, Operation, Property, World } from "../protocol";
+import { checkLinearizable } from "../verify/history/linearizable";
+import type { HistoryModel } from "../verify/history/model";
+import { models } from "../verify/history/models";
+import { compareAndSetKinds } from "../verify/history/register";
+
+type Verdict = ReturnType<NonNullable<Property["atEnd"]>>;
+type History = readonly Operation[];
+type Access = { readonly kind: string; readonly value?: Data };
+
+/** Whether a node is one of the store's servers or clients. */
+type Belongs = (node: NodeId, world: World) => boolean;
+
+/** The nodes that a store's options name. */
+interface StoreNodes {
+  readonly replicas: readonly NodeId[];
+  readonly standIns?: readonly NodeId[];
+  readonly clients: { readonly [client: NodeId]: unknown };
+}
+
+export function namedIn({ replicas, standIns = [], clients }: StoreNodes): Belongs {
+  const names = new Set([...replicas, ...standIns, ...Object.keys(clients)]);
+  return (node) => names.has(node);
+}
+
+/** A property that depends only on the history, and that only an operation's return can break. */
+export function ofHistory(name: string, belongs: Belongs, judge: (history: History) => Verdict): Property {
+  // The states of a search share their histories, and a replay has one that grows in place.
+  const verdicts = new WeakMap<History, { readonly returns: number; readonly verdict: Verdict }>();
+  function atEnd(world: World): Verdict {
+    const { history } = world;
+    let returns = 0;
+    for (const { returned } of history) if (returned !== undefined) returns += 1;
+    if (returns === 0) return true;
+    const known = verdicts.get(history);
+    if (known?.returns === returns) return known.verdict;
+    const nodes = new Set([...world.nodes, ...history.map(({ client }) => client)]);
+    const isAlone = [...nodes].every((node) => belongs(node, world));
+    const verdict = isAlone ? judge(history) : { undecided: "the system has more than this store and its own clients" };
+    verdicts.set(history, { returns, verdict });
+    return verdict;
+  }
+  function holds(world: World): boolean | string {
+    const verdict = atEnd(world);
+    return typeof verdict === "object" || verdict;
+  }
+  return { kind: "always", name, holds, atEnd };
+}
+
+/** The verdict of a history checker, as that of a property. */
+export function verdictFrom({ verdict, why }: { readonly verdict: string; readonly why: string }): Verdict {
+  if (verdict === "unknown") return { undecided: why };
+  return verdict !== "violation" || why;
+}
+
+/** A smaller limit than the checker's default, because every seed of many may reach it. */
+const configurationsMax = 16_384;
+
+function judgeLinearizable(history: History, model: HistoryModel): Verdict {
+  return verdictFrom(checkLinearizable(history, model, { time: "order", configurationsMax }));
+}
+
+export function linearizableRegister(store: StoreNodes): Property {
+  return ofHistory("linearizable as a register", namedIn(store), (history) =>
+    judgeLinearizable(history, models.register()),
+  );
+}
+
+const accessOf = ({ operation }: Operation): Access => operation as Access;
+
+/**
+ * For a log whose clients are `raftClient`s. Servers may join it, so nodes are recognised by their states.
+ * @param serverField a field that only its servers have, in memory and on disk
+ */
+export function linearizableStore(serverField: string): Property {
+  const belongs: Belongs = (node, world) => {
+    if (!world.nodes.includes(node)) return false;
+    const state = world.state(node);
+    const data = state ?? world.saved(node);
+    const clientField = state === null ? "serial" : "attempt";
+    return data === null || [serverField, clientField].some((field) => Object.hasOwn(Object(data), field));
+  };
+  return ofHistory("linearizable as a key-value store", belongs, (history) => {
+    const kinds = history.map((call) => accessOf(call).kind);
+    const unknownKind = kinds.find((kind) => kind !== "changeMembers" && !compareAndSetKinds.includes(kind));
+    if (unknownKind !== undefined) return { undecided: `a key-value store has no operation "${unknownKind}"` };
+    return judgeLinearizable(
+      history.filter((_, index) => kinds[index] !== "changeMembers"),
+      models.keyValue(),
+    );
+  });
+}
+
+const isWrite = (call: Operation): boolean => accessOf(call).kind === "write";
+const endOf = ({ returned }: Operation): number => returned ?? Infinity;
+
+/** Each value that a read has returned, with the writes of that value that had begun by then. */
+function readsOf(
+  history: History,
+  returnsLists: boolean,
+): readonly { read: Operation; value: Data; sources: History }[] {
+  const writesByValue = new Map<string, Operation[]>();
+  for (const write of history.filter(isWrite)) {
+    const key = canonical(accessOf(write).value ?? null);
+    if (!writesByValue.has(key)) writesByValue.set(key, []);
+    writesByValue.get(key)!.push(write);
+  }
+  return history.flatMap((read) => {
+    if (isWrite(read) || read.returned === undefined) return [];
+    const values: readonly Data[] = returnsLists && Array.isArray(read.result) ? read.result : [read.result ?? null];
+    return values.map((value) => {
+      const writes = writesByValue.get(canonical(value)) ?? [];
+      return { read, value, sources: writes.filter(({ invoked }) => invoked <= endOf(read)) };
+    });
+  });
+}
+
+/** All that a lagging replica or a sloppy quorum promises to a reader. */
+export function readsAreWritten(store: StoreNodes, returnsLists = false): Property {
+  return ofHistory("no read returns a value that was never written", namedIn(store), (history) => {
+    const invented = readsOf(history, returnsLists).find(
+      ({ value, sources }) => value !== null && sources.length === 0,
+    );
+    return !invented || `${invented.read.client} read ${JSON.stringify(invented.value)}, which no client had written`;
+  });
+}
+
+/** A regular register: a read returns the last acknowledged write, or one that overlaps that write or the read. */
+export function readsAreRegular(store: StoreNodes): Property {
+  return ofHistory("no read misses a write that was acknowledged before it began", namedIn(store), (history) => {
+    const writes = history.filter(isWrite);
+    for (const { read, value, sources } of readsOf(history, false)) {
+      // Without a source, the value is the initial one, which every write replaces.
+      const writtenUntil = sources.reduce((latest, source) => Math.max(latest, endOf(source)), -Infinity);
+      const missed = writes.find((write) => write.invoked > writtenUntil && endOf(write) < read.invoked);
+      if (!missed) continue;
+      const write = `${missed.client}'s write of ${JSON.stringify(accessOf(missed).value)}`;
+      return `${read.client} read ${JSON.stringify(value)} after ${write} was acknowledged`;
+    }
+    return true;
+  });
+}

@@ -1,4 +1,5 @@
 /** An answer in a realm of its own: data crosses, nothing else does, and nothing it does gets out. */
+import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { randomFrom } from "../../../lib/grade/realm/answer";
@@ -20,6 +21,15 @@ async function problems(source: string | Uint8Array, imports: readonly string[] 
   const bundled = await bundleAnswer({ source, name: "answer.ts", root, imports });
   return bundled.kind === "refused" ? bundled.problems.join("; ") : "";
 }
+
+it("the global object inherits nothing from the judge on a Node without DONT_CONTEXTIFY", async () => {
+  const source = "export const isOwn = () => globalThis.hasOwnProperty === Object.prototype.hasOwnProperty;";
+  const input = JSON.stringify(await bundleAnswer({ source, name: "answer.ts", root }));
+  const program = `require("node:vm").constants = {};
+    const { script } = JSON.parse(require("node:fs").readFileSync(0, "utf8"));
+    console.log("%s", require("./lib/dist/grade/realm/realm.js").realmAnswer(script).call("isOwn"));`;
+  expect(String(spawnSync(process.execPath, ["-e", program], { cwd: root, input }).stdout)).toBe("true\n");
+});
 
 describe("what crosses", () => {
   it("calls, values, things with methods and generators behave as they do in one realm", async () => {

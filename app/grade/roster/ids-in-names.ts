@@ -3,7 +3,7 @@ import { foldedName } from "../submissions/names";
 import { normaliseId } from "./people";
 import type { Person } from "./people";
 
-interface Span {
+export interface Span {
   readonly from: number;
   readonly to: number;
 }
@@ -17,14 +17,18 @@ const datePattern = new RegExp(
 
 /** Shorter numbers count weeks, attempts and years. */
 const minDigits = 5;
-const isDistinctive = (id: string): boolean => /\p{L}/u.test(id) || id.replaceAll(/\D/g, "").length >= minDigits;
+export const isDistinctive = (id: string): boolean => /\p{L}/u.test(id) || id.replaceAll(/\D/g, "").length >= minDigits;
+
+/** A person's ids, with each e-mail address also without its domain. */
+export const writtenIdsOf = ({ ids }: Person): readonly string[] =>
+  ids.flatMap((id) => [normaliseId(id), normaliseId(id.replace(/@.*/, ""))]);
 
 const isSeparator = (character = ""): boolean => !/[\p{L}\p{M}\p{N}]/u.test(character);
 const lengthOf = ({ from, to }: Span): number => to - from;
 const overlaps = (a: Span, b: Span): boolean => a.from < b.to && b.from < a.to;
 
 /** The places where an id stands between separators, and is not part of a date. */
-function spansOf(id: string, name: string): readonly Span[] {
+export function spansOf(id: string, name: string): readonly Span[] {
   const spans: Span[] = [];
   for (let from = name.indexOf(id); from !== -1; from = name.indexOf(id, from + 1)) {
     const to = from + id.length;
@@ -46,8 +50,7 @@ export function createIdFinder(
 ): (name: string) => readonly Person[] {
   const foldedNames = allNames.map(foldedName);
   const entries = people.flatMap((person) =>
-    person.ids
-      .flatMap((id) => [normaliseId(id), normaliseId(id.replace(/@.*/, ""))])
+    writtenIdsOf(person)
       .filter(isDistinctive)
       .map((id) => ({ id, person })),
   );

@@ -1,4 +1,4 @@
-/** Finds a submission's owners, a learner or a group, from its name. */
+/** Finds a submission's owners, a learner or a group, by the first rule that fits its name. whole-name.ts checks the match. */
 import { createIdFinder } from "./ids-in-names";
 import { createPersonFinder, wordsOf } from "./people";
 import type { Person } from "./people";
@@ -17,6 +17,12 @@ export interface Owners {
    */
   readonly kind: "known" | "corrected" | "guessed" | "by id" | "unclear" | "unknown" | "nobody";
   readonly people: readonly Person[];
+  /** Whether the name is that of a group on the roster. */
+  readonly isGroupName?: true;
+  /** Other learners whom a part of the name fits. */
+  readonly alsoNamed?: readonly Person[];
+  /** Whether only an id matches, while the rest looks like another person's name. */
+  readonly isOnlyById?: boolean;
 }
 
 export interface OwnerOptions {
@@ -34,8 +40,11 @@ const workStopWords =
   "homework hw lab late loesung losung neu new old solution solutions submission task ts tp ubung uebung ubungsblatt uebungsblatt version " +
   "week woche work zip";
 
+export const stopWordsOf = (ids: readonly string[]): ReadonlySet<string> =>
+  new Set([...workStopWords.split(" "), ...ids.flatMap((id) => id.split(/[/-]/))]);
+
 /** Separators between the names of a group's members. */
-const memberSeparatorPattern = /[+&;,]|\s(?:and|und|et|y|e|en|i|a)\s/iu;
+export const memberSeparatorPattern = /[+&;,]|\s(?:and|und|et|y|e|en|i|a)\s/iu;
 /** Separators that may also occur inside a name. */
 const ambiguousSeparatorPattern = /[\s_-]/;
 
@@ -49,6 +58,18 @@ function teamsOf(people: readonly Person[]): ReadonlyMap<string, readonly Person
   return teams;
 }
 
+/** Returns a function that adds people's team mates. */
+export function teamMateFinder(people: readonly Person[]): (learners: readonly Person[]) => readonly Person[] {
+  const teams = teamsOf(people);
+  return (learners) => [
+    ...new Set(
+      learners.flatMap((member) =>
+        member.isInTeam ? (teams.get(normaliseName(member.group ?? "")) ?? [member]) : [member],
+      ),
+    ),
+  ];
+}
+
 export function createOwnerFinder(
   people: readonly Person[],
   options: OwnerOptions = {},
@@ -56,14 +77,7 @@ export function createOwnerFinder(
   const { corrected = () => undefined, ids = [], names = [] } = options;
   const { find } = createPersonFinder(people);
   const teams = teamsOf(people);
-  /** Adds these people's team mates. */
-  const withTeamMates = (learners: readonly Person[]): readonly Person[] => [
-    ...new Set(
-      learners.flatMap((member) =>
-        member.isInTeam ? (teams.get(normaliseName(member.group ?? "")) ?? [member]) : [member],
-      ),
-    ),
-  ];
+  const withTeamMates = teamMateFinder(people);
   const findByWords = wordFinder(people, ids);
   /** Matches each part to a different person. Empty unless all parts match. */
   const findByParts = (parts: readonly string[]): readonly Person[] => {
@@ -83,7 +97,7 @@ export function createOwnerFinder(
     const baseName = submissionName.replace(/ \(\d+\)$/, "");
     // Platforms append an id to a group's name, and it may equal a learner's id.
     const team = teams.get(normaliseName(baseName)) ?? teams.get(normaliseName(baseName.replace(/_\d+$/, "")));
-    if (team !== undefined) return { kind: "known", people: team };
+    if (team !== undefined) return { kind: "known", people: team, isGroupName: true };
     const matchedPeople = find(submissionName);
     // Before 4.1, Moodle appended one member to the group's name: `Team 3-Ada Lovelace_12345`.
     const prefixTeams = [...baseName.matchAll(/-/g)].map(({ index }) =>
@@ -92,7 +106,7 @@ export function createOwnerFinder(
     const prefixTeam = prefixTeams.find(
       (members) => members !== undefined && matchedPeople.some((member) => members.includes(member)),
     );
-    if (prefixTeam !== undefined) return { kind: "known", people: prefixTeam };
+    if (prefixTeam !== undefined) return { kind: "known", people: prefixTeam, isGroupName: true };
     if (matchedPeople.length > 0)
       return matchedPeople.length === 1
         ? { kind: "known", people: withTeamMates(matchedPeople) }
@@ -125,7 +139,7 @@ export function createOwnerFinder(
 
 /** Finds people whose name has all words of a text, ignoring stop words. Initials match: `H. Meier` is Horst. */
 function wordFinder(people: readonly Person[], ids: readonly string[]): (text: string) => readonly Person[] {
-  const stopWords = new Set([...workStopWords.split(" "), ...ids.flatMap((id) => id.split(/[/-]/))]);
+  const stopWords = stopWordsOf(ids);
   const names = people.map((person) => ({ person, own: new Set(wordsOf(person.name).flat()) }));
   const matchesName = (nameWords: ReadonlySet<string>, words: readonly string[]): boolean => {
     const isInName = (word: string): boolean =>

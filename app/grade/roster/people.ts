@@ -288,7 +288,7 @@ export function hasNameMismatch(learner: string, { name, ids }: Person): boolean
  * The ways in which a file name may spell a person's name: every rotation of its words, joined without spaces or
  * accents. Müller gives both `muller` and `mueller`.
  */
-function spellingsOf(name: string): readonly string[] {
+export function spellingsOf(name: string): readonly string[] {
   return wordsOf(name).flatMap((words) =>
     words.map((_, index) => [...words.slice(index), ...words.slice(0, index)].join("")),
   );

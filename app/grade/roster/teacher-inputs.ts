@@ -6,11 +6,11 @@ import type { Mark } from "./manual-marks";
 import type { Corrections } from "./corrections";
 import { matchToRoster } from "./matching";
 import type { MatchedBatch } from "./matching";
-import { createOwnerFinder } from "./owners";
 import type { Owners } from "./owners";
 import { createPersonFinder, stripLeadingZeros } from "./people";
 import type { Person, Roster } from "./people";
 import { formatZonedTime } from "./times";
+import { WholeNames } from "./whole-name";
 
 export interface TeacherInputs {
   /** The class list, if one was given. */
@@ -36,13 +36,17 @@ export function applyTeacherInputs(batch: Batch, inputs: TeacherInputs): Matched
   const people = roster?.people ?? corrections?.people ?? [];
   const ids = batch.results.flatMap(({ exercises }) => exercises.map(({ id }) => id));
   const names = [...batch.results.map(({ learner }) => learner), ...batch.ungraded];
-  const ownersOf = createOwnerFinder(people, { ids, names, ...(corrections && { corrected: corrections.ownersOf }) });
+  const { ownersOf, peopleNamedIn } = new WholeNames(people, {
+    ids,
+    names,
+    ...(corrections && { corrected: corrections.ownersOf }),
+  });
   const hasRoster = roster !== undefined;
   const isAnyLeftOut = batch.results.some(({ learner }) => corrections?.ownersOf(learner)?.length === 0);
   const matchedBatch: MatchedBatch =
     people.length === 0 && !hasRoster && !isAnyLeftOut
       ? { ...batch, unassigned: [], personOf: new Map(), groupWork: new Map() }
-      : matchToRoster(batch, { people, isComplete: hasRoster, ownersOf });
+      : matchToRoster(batch, { people, isComplete: hasRoster, ownersOf, peopleNamedIn });
   const marks = inputs.marks.filter(({ points, comment }) => points !== 0 || comment !== "");
   const { entryOf: markOf, unused } = matchEntries(marks, matchedBatch, people, ownersOf);
   const extensions = matchEntries(inputs.extensions ?? [], matchedBatch, people, ownersOf);
@@ -118,8 +122,9 @@ function matchEntries<Entry extends { readonly learner: string }>(
   const peopleOf = (learner: string): readonly Person[] => {
     // Do not look up a group's submission as a person: its name may contain a single learner's name or id.
     const matches = groups.has(learner) ? [] : find(learner);
-    if (matches.length > 0) return matches.length === 1 ? matches : [];
     const owners = ownersOf(learner);
+    const isOverruled = owners.kind === "guessed" || owners.kind === "unclear";
+    if (matches.length > 0 && !isOverruled) return matches.length === 1 ? matches : [];
     return owners.kind === "unclear" ? [] : owners.people;
   };
   const byName = new Map(results.map((result) => [result.learner, result]));

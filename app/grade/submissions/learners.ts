@@ -111,7 +111,7 @@ export async function learnersIn(
       remarks: [...topLevel.remarks, ...others.flatMap(({ remarks }) => remarks)],
     };
   };
-  const platformEntries = await groupPlatformEntries(children);
+  const platformEntries = await groupPlatformEntries(children, hints);
   const isExport = guess !== "learner" || isPlatformDownload(children.map((child) => child.name));
   if (isExport && platformEntries.learners.length > 0) {
     const others = await splitClass(platformEntries.others);
@@ -140,9 +140,9 @@ function guessSubfolderLayout(
 }
 
 /** The learners for files given directly: one per file, unless a platform's names assign several to one learner. */
-export async function learnersOfFiles(items: readonly FolderEntry[]): Promise<readonly Learner[]> {
+export async function learnersOfFiles(items: readonly FolderEntry[], hints: NameHints): Promise<readonly Learner[]> {
   const children = await Promise.all(items.map((item) => childOf(item, async () => [])));
-  const { learners, others } = await groupPlatformEntries(children);
+  const { learners, others } = await groupPlatformEntries(children, hints);
   return [...learners, ...others.map(({ name, listing }) => ({ name: stemOf(name), listing, remarks: [] }))];
 }
 
@@ -269,13 +269,14 @@ const emptyListing: Listing = { files: [], unreadable: [], courseCopies: [] };
 /** Groups the entries that a platform has named by learner, and returns the others separately. */
 async function groupPlatformEntries(
   children: readonly Child[],
+  { isLearner }: NameHints,
 ): Promise<{ readonly learners: readonly Learner[]; readonly others: readonly Child[] }> {
   const submitters = await submittersIn(children);
   const learners: Learner[] = [];
   const others: Child[] = [];
   for (const child of children) {
     const { name, isFolder, listing } = child;
-    const parsedName = parsePlatformName(name);
+    const parsedName = parsePlatformName(name, isLearner);
     const { learners: group, ...time } = submitters?.get(name) ?? { learners: [] };
     if (parsedName !== undefined) {
       const files = listing.files.map(({ path, open }) => ({ path: isFolder ? path : parsedName.file, open }));

@@ -24,7 +24,7 @@ const namePatterns: readonly RegExp[] = [
   // Canvas with anonymous grading.
   /^(?<late>LATE_)?(?<learner>anon_[A-Za-z0-9]+)_(?:\d+_)?(?<file>.+)$/,
   // Canvas: name, user id, file id. A typed text entry has no file id.
-  /^(?<name>[\p{L}\p{M}\p{N}_]+?)_(?<late>LATE_)?(?<id>\d{2,})_(?:\d{2,}_(?<file>.+)|(?<typed>(?:text|link)\.html))$/u,
+  /^(?<name>[\p{L}\p{M}\p{N}_]+?)_(?<late>LATE_)?(?<id>\d{2,})_(?:(?<fileId>\d{2,})_(?<file>.+)|(?<typed>(?:text|link)\.html))$/u,
 ];
 
 /** Blackboard: assignment, login, time and file. Each attempt also has a receipt, whose name ends after the time. */
@@ -36,12 +36,19 @@ function parseBlackboardName(name: string): PlatformName | undefined {
   return learner === undefined || Number.isNaN(handedIn) ? undefined : { learner, file, isLate: false, handedIn };
 }
 
-export function parsePlatformName(name: string): PlatformName | undefined {
+/** @param isLearner tells two partners' numbers, as in `hw1_54321_54322_a.ts`, from Canvas's user id and file id */
+export function parsePlatformName(
+  name: string,
+  isLearner: (name: string) => boolean = () => false,
+): PlatformName | undefined {
   const ofBlackboard = parseBlackboardName(name);
   if (ofBlackboard !== undefined) return ofBlackboard;
   const parts = namePatterns.map((pattern) => pattern.exec(name)?.groups).find((groups) => groups !== undefined);
   if (parts === undefined) return undefined;
-  const learner = parts["learner"] ?? `${parts["name"]}_${parts["id"]}`;
+  const { name: prefix = "", id = "", fileId = "" } = parts;
+  const namesPartners = [id, fileId].every((number) => number.length >= 3 && isLearner(number)) && !isLearner(prefix);
+  const ids = namesPartners ? `${id}_${fileId}` : id;
+  const learner = parts["learner"] ?? `${prefix}_${ids}`;
   return { learner, file: parts["file"] ?? parts["typed"] ?? "", isLate: parts["late"] !== undefined };
 }
 

@@ -131,7 +131,7 @@ async function learnersAt(paths: readonly string[], context: GatherContext): Pro
     learners.push(...contents.learners);
     remarks.push(...contents.remarks);
   }
-  return { learners: [...learners, ...(await learnersOfFiles(files))], remarks };
+  return { learners: [...learners, ...(await learnersOfFiles(files, context))], remarks };
 }
 
 /** Replaces a submission that is a single archive with its contents. */

@@ -1,0 +1,145 @@
+/**
+ * Lets the whole name decide who owns a submission. The rules of owners.ts stop at their first match, although the rest
+ * of the name may be a partner's, or show that the matched login is only a word of a classmate's name.
+ */
+import { foldedName } from "../submissions/names";
+import { covers, createMentionFinder, outermost, type Mention } from "./mentions";
+import { createOwnerFinder, memberSeparatorPattern, stopWordsOf, teamMateFinder } from "./owners";
+import type { OwnerOptions, Owners } from "./owners";
+import { hasNameMismatch, wordsOf, type Person } from "./people";
+
+/** Words that name nobody by themselves, even if they occur in a learner's name. */
+const fillerWords = "and blatt by da de del der di la notebook of project quiz sheet the und van von".split(" ");
+
+/** A word describes the work if it stands beside this many different owners, in at least half of all names. */
+const minOwnersOfSharedWord = 3;
+
+const peopleIn = (mentions: readonly Mention[]): readonly Person[] => [
+  ...new Set(mentions.map(({ person }) => person)),
+];
+const mentionsOf = (people: readonly Person[], mentions: readonly Mention[]): readonly Mention[] =>
+  mentions.filter(({ person }) => people.includes(person));
+
+export class WholeNames {
+  readonly #firstMatch: (name: string) => Owners;
+  readonly #allMentionsIn: (name: string) => readonly Mention[];
+  readonly #withTeamMates: (people: readonly Person[]) => readonly Person[];
+  /** The words that describe the work, and not its author. */
+  readonly #workWords: ReadonlySet<string>;
+
+  constructor(people: readonly Person[], options: OwnerOptions) {
+    this.#firstMatch = createOwnerFinder(people, options);
+    this.#allMentionsIn = createMentionFinder(people);
+    this.#withTeamMates = teamMateFinder(people);
+    const { ids = [], names = [] } = options;
+    this.#workWords = new Set([...stopWordsOf(ids), ...fillerWords, ...this.#sharedWords(names)]);
+  }
+
+  readonly ownersOf = (name: string): Owners => {
+    const match = this.#firstMatch(name);
+    if (!["known", "guessed", "by id"].includes(match.kind) || match.isGroupName) return match;
+    const all = this.#allMentionsIn(name);
+    const mentions = outermost(all);
+    const isSwallowed = (person: Person): boolean =>
+      peopleIn(all).includes(person) && !peopleIn(mentions).includes(person);
+    const others = this.#othersIn(mentions, match.people);
+    const remaining = this.#withTeamMates(peopleIn(mentionsOf(match.people, mentions)));
+    if (match.people.some((person) => isSwallowed(person) && !remaining.includes(person))) {
+      const named = [...remaining, ...peopleIn(others)];
+      const team = this.#withTeamMates(named.slice(0, 1));
+      const isOneTeam = named.length > 0 && named.every((person) => team.includes(person));
+      return isOneTeam ? { kind: "guessed", people: team } : { kind: "unclear", people: named };
+    }
+    if (match.kind === "known" && others.length > 0 && !isNameAndId(name, mentionsOf(match.people, mentions), others))
+      return this.#listedMembers(name) ?? { kind: "unclear", people: [...match.people, ...peopleIn(others)] };
+    // A folder that nbgrader has named is the login, letter for letter.
+    if (match.people.some(({ ids }) => ids.some((id) => id.replace(/@.*/, "") === name))) return match;
+    return {
+      ...match,
+      alsoNamed: peopleIn([...others, ...namesakesIn(mentions, match.people)]),
+      isOnlyById: match.kind === "known" && this.#isOnlyById(name, mentions, match.people),
+    };
+  };
+
+  /** Everybody whom a name may refer to. A word that fits one of its owners refers to others only if it is a login. */
+  readonly peopleNamedIn = (name: string, owners: readonly Person[]): readonly Person[] => {
+    const mentions = outermost(this.#allMentionsIn(name));
+    return peopleIn([...this.#othersIn(mentions, owners), ...namesakesIn(mentions, owners)]);
+  };
+
+  #sharedWords(names: readonly string[]): readonly string[] {
+    const ownersByWord = new Map<string, (Person | string)[]>();
+    for (const name of names) {
+      const { people } = this.#firstMatch(name);
+      const own = mentionsOf(people, this.#allMentionsIn(name));
+      for (const word of new Set(foldedName(name).match(/[\p{L}\p{M}\p{N}]+/gu))) {
+        if (own.some(({ text }) => text === word)) continue;
+        ownersByWord.set(word, [...(ownersByWord.get(word) ?? []), people[0] ?? name]);
+      }
+    }
+    return [...ownersByWord]
+      .filter(([, owners]) => new Set(owners).size >= minOwnersOfSharedWord && owners.length >= names.length / 2)
+      .map(([word]) => word);
+  }
+
+  /** The mentions that the owners' own names and ids do not explain. */
+  #othersIn(mentions: readonly Mention[], owners: readonly Person[]): readonly Mention[] {
+    const own = mentionsOf(owners, mentions);
+    const isOwn = (at: number): boolean => own.some(({ from, to }) => from <= at && at < to);
+    const usesNumbers = own.every(({ kind }) => kind === "number");
+    return mentions
+      .filter(({ from, to }) => !isOwn(from) || !isOwn(to - 1))
+      .filter(({ kind, text }) => !this.#workWords.has(text) && (kind !== "number" || usesNumbers));
+  }
+
+  /** The members in `hw_ada + hw_bob`, whose first match is the id at its end. */
+  #listedMembers(name: string): Owners | undefined {
+    const parts = name.split(memberSeparatorPattern);
+    if (parts.length === 1) return undefined;
+    const members = parts.map((part) => this.ownersOf(part.trim()));
+    if (members.some(({ kind }) => kind !== "known" && kind !== "guessed")) return undefined;
+    const people = [...new Set(members.flatMap((member) => member.people))];
+    const isCertain = members.every(({ kind }) => kind === "known");
+    return { kind: isCertain ? "known" : "guessed", people, alsoNamed: this.peopleNamedIn(name, people) };
+  }
+
+  /** Whether the id stands beside what may be a stranger's name: `boole_300`, or `Lab1_Paula_Martin` for the login `martin`. */
+  #isOnlyById(name: string, mentions: readonly Mention[], owners: readonly Person[]): boolean {
+    const own = mentionsOf(owners, mentions);
+    const login = own.find(({ kind }) => kind === "id");
+    if (login?.from === 0) return false;
+    if (owners.length === 1 && hasNameMismatch(name, owners[0]!)) return true;
+    if (login === undefined || !own.every((mention) => covers(login, mention))) return false;
+    const wordBefore = /(\p{L}+)_$/u.exec(foldedName(name).slice(0, login.from))?.[1];
+    const isNameWord = wordsOf(login.person.name).flat().includes(login.text);
+    return isNameWord && wordBefore !== undefined && !this.#workWords.has(wordBefore);
+  }
+}
+
+/**
+ * Whether a name is a platform's `Name_id`. The platform may know a middle name that the roster lacks, and its own
+ * number for a learner may equal a classmate's id.
+ */
+function isNameAndId(name: string, own: readonly Mention[], others: readonly Mention[]): boolean {
+  const nameLength = /^[^_+&;]+(?=_(?:\d+|[^_]+@.+)(?: \(\d+\))?$)/.exec(foldedName(name))?.[0].length ?? 0;
+  const isInName = ({ to }: Mention): boolean => to <= nameLength;
+  const hasFullName = own.some((mention) => mention.kind === "full name" && isInName(mention));
+  return (
+    own.some(isInName) && others.every((mention) => (isInName(mention) ? !/[\s,]/.test(mention.text) : hasFullName))
+  );
+}
+
+/** The other readings of a word that is one learner's login and another's name, unless the rest of the name settles it. */
+function namesakesIn(mentions: readonly Mention[], owners: readonly Person[]): readonly Mention[] {
+  const rivalsOf = (own: Mention): readonly Mention[] =>
+    mentions.filter((other) => !owners.includes(other.person) && covers(own, other));
+  return owners.flatMap((owner) => {
+    const own = mentionsOf([owner], mentions);
+    const isOnlyLogin = own.some((login) => login.kind === "id" && own.every((mention) => covers(login, mention)));
+    if (isOnlyLogin) return own.flatMap(rivalsOf);
+    return own
+      .filter(({ kind }) => kind === "word")
+      .flatMap(rivalsOf)
+      .filter(({ kind }) => kind === "id");
+  });
+}

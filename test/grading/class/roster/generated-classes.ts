@@ -1,0 +1,111 @@
+/** Generates classes of invented learners, and a submission that is named as a platform or a person would name it. */
+import * as fc from "fast-check";
+import type { Batch } from "../../../../app/grade/batch";
+import type { Roster } from "../../../../app/grade/roster/people";
+import type { applyTeacherInputs } from "../../../../app/grade/roster/teacher-inputs";
+
+type Learner = Readonly<Record<"first" | "last" | "login" | "number", string>>;
+
+const sharedNames = ["Martin", "Kim", "Lee", "Thomas", "Sophie", "Müller", "O'Neil"];
+const firstNames = ["Eva", "Nina", "Jörg", "Mary Ann", "Omar"];
+const lastNames = ["Horn", "Roth", "van Dijk", "Silva-Costa", "Okafor"];
+const plain = (text: string): string =>
+  text
+    .normalize("NFD")
+    .toLowerCase()
+    .replaceAll(/[^a-z]/g, "");
+
+function learnerOf(first: string, last: string, style: number, index: number): Learner {
+  const given = plain(first);
+  const family = plain(last);
+  const logins = [given, family, given[0] + family, `${given}.${family}`, `${given[0]}_${family}`, `xy${4410 + index}`];
+  return { first, last, login: logins[style]!, number: String(54_320 + index) };
+}
+
+/** The ways in which people write who they are. */
+const signatures: readonly ((learner: Learner) => string)[] = [
+  ({ first, last }) => `${first} ${last}`,
+  ({ first, last }) => `${first}_${last}`,
+  ({ first, last }) => `${last}_${first}`,
+  ({ first, last }) => `${last}, ${first}`,
+  ({ first, last }) => `${first}-${last}`.toLowerCase(),
+  ({ first, last }) => first + last,
+  ({ last }) => last,
+  ({ login }) => login,
+  ({ login }) => `${login}@example.org`,
+  ({ number }) => number,
+];
+
+/** Moodle, Canvas, Gradescope, Blackboard and GitHub Classroom. */
+const platforms: readonly ((learner: Learner) => string)[] = [
+  ({ first, last }) => `${first} ${last}_987654`,
+  ({ first, last, number }) => `${plain(last + first)}_${number}`,
+  ({ first, last, login }) => `${first} ${last}_${login}@example.org`,
+  ({ login }) => `Lab 1_${login}_attempt_2026-03-01-17-45-12`,
+  ({ login }) => `week-3-${login}`,
+];
+
+/** @param overlaps whether one learner's first name, surname or login may be a word of another's name */
+export function classes(overlaps: boolean) {
+  const row = fc.record({ words: fc.shuffledSubarray(sharedNames, { minLength: 2, maxLength: 2 }), style: fc.nat(5) });
+  const learners = fc
+    .uniqueArray(row, { minLength: 5, maxLength: 5, selector: ({ words }) => String(words.toSorted()) })
+    .map((rows) =>
+      rows.map(({ words, style }, index) => {
+        const [first, last] = overlaps ? words : [firstNames[index], lastNames[index]];
+        return learnerOf(first!, last!, style, index);
+      }),
+    )
+    .filter((all) => new Set(all.map(({ login }) => login)).size === all.length)
+    .chain((all) => fc.shuffledSubarray(all, { minLength: all.length }));
+  const choices = fc.record({
+    all: learners,
+    by: fc.constantFrom("one", "two", "platform"),
+    platform: fc.constantFrom(...platforms),
+    sign: fc.constantFrom(...signatures),
+    between: fc.constantFrom("_", "-", " ", " + ", " and ", "_and_", ", "),
+    frame: fc.constantFrom("%", "Lab1_%", "hw1_%", "hw1-%", "%_hw1", "% final", "% (1)"),
+  });
+  const generated = choices.map(({ all, by, platform, sign, between, frame }) => {
+    const nameOf = (group: readonly Learner[]): string =>
+      by === "platform" ? platform(group[0]!) : frame.replace("%", group.map(sign).join(between));
+    const authors = all.slice(0, by === "two" ? 2 : 1);
+    const rows = all.map(({ first, last, login, number }) => `${first} ${last},${number},${login}@example.org`);
+    // No rule can see two authors in `Kim_Lee` if that is also one learner's name, or in `Lee_Lee`.
+    const signature = plain(authors.map(sign).join(""));
+    const spellsOneName = all.some(({ first, last }) =>
+      [first + last, last + first, last + last].map(plain).includes(signature),
+    );
+    return {
+      csv: ["name,student id,email", ...rows].join("\n"),
+      name: nameOf(authors),
+      authors: authors.map(({ first, last }) => `${first} ${last}`).toSorted(),
+      others: all.slice(3).map((learner) => nameOf([learner])),
+      isReadable: by !== "two" || !spellsOneName,
+    };
+  });
+  return fc.noBias(generated).filter(({ name, others, isReadable }) => isReadable && !others.includes(name));
+}
+
+export interface Outcome {
+  /** The names of the learners who get the submission's mark. */
+  readonly owners: readonly string[];
+  /** Whether a warning on matches names the submission. */
+  readonly isWarned: boolean;
+}
+
+/** @param others the names of the other submissions, which count as not yet graded */
+export function outcomeOf(
+  apply: typeof applyTeacherInputs,
+  roster: Roster,
+  name: string,
+  others: readonly string[],
+): Outcome {
+  const results = [{ learner: name, score: 1, maxScore: 1, exercises: [], problems: [] }];
+  const batch = { sandbox: { level: "none" }, results, remarks: [], ungraded: others, answers: new Map() };
+  const matched = apply(batch as unknown as Batch, { roster, marks: [] });
+  return {
+    owners: matched.results.flatMap((row) => (row.score > 0 ? (row.name ?? []) : [])).toSorted(),
+    isWarned: matched.remarks.some((remark) => !remark.startsWith("Handed in nothing") && remark.includes(name)),
+  };
+}

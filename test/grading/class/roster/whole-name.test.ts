@@ -1,0 +1,107 @@
+/** The whole name of a submission decides who gets its mark. All learners are invented. */
+import * as fc from "fast-check";
+import { expect, test } from "vitest";
+import type { Batch } from "../../../../app/grade/batch";
+import { createOwnerFinder } from "../../../../app/grade/roster/owners";
+import { readRoster } from "../../../../app/grade/roster/people";
+import { applyTeacherInputs } from "../../../../app/grade/roster/teacher-inputs";
+import { parsePlatformName } from "../../../../app/grade/submissions/platforms";
+import { classes, outcomeOf, type Outcome } from "./generated-classes";
+
+const roster = readRoster(
+  Buffer.from(`name,student id,login
+Sophie Martin,1001,smartin
+Martin Vogel,1002,martin
+Eva Horn,54321,ehorn
+Nina Roth,54322,nroth
+Jörg Martin,54323,j_ehorn
+Dana Scott,54324,ds
+`),
+);
+const outcome = (name: string, ...others: string[]): Outcome => outcomeOf(applyTeacherInputs, roster, name, others);
+
+test.each([
+  ["Lab1_Sophie_Martin", "Sophie Martin"],
+  ["Lab1_Joerg_Martin", "Jörg Martin"],
+  ["Martin, Sophie Lab1", "Sophie Martin"],
+  ["hw1_j_ehorn", "Jörg Martin"],
+  ["Lab1_Martin", "Martin Vogel"],
+  ["Eva Horn_54322", "Eva Horn"],
+  ["Eva Nina Horn_54321", "Eva Horn"],
+])("%s goes to %s, with a warning", (name, owner) => {
+  expect(outcome(name)).toEqual({ owners: [owner], isWarned: true });
+});
+
+test.each(["hw1_ehorn_nroth", "Eva Horn_Nina Roth", "Eva Horn_Roth", "Horn_nroth", "hw1_1001_1002", "Eva Horn_nroth"])(
+  "the teacher is asked about %s",
+  (name) => {
+    expect(outcome(name)).toEqual({ owners: [], isWarned: true });
+  },
+);
+
+test.each([
+  ["martin", ["Martin Vogel"]],
+  ["Sophie_Martin", ["Sophie Martin"]],
+  ["Martin Vogel_martin", ["Martin Vogel"]],
+  ["Eva Horn_1001", ["Eva Horn"]],
+  ["hw1_ehorn + hw1_nroth", ["Eva Horn", "Nina Roth"]],
+])("%s goes to %s, without a warning", (name, owners) => {
+  expect(outcome(name)).toEqual({ owners, isWarned: false });
+});
+
+test("a login that most names share is a word for the work", () => {
+  expect(outcome("ds_1_ehorn", "ds_1_nroth", "ds_1_smartin", "x")).toEqual({ owners: ["Eva Horn"], isWarned: false });
+});
+
+test("a stranger whose surname is a login gets a warning", () => {
+  const alone = readRoster(Buffer.from("name,login\nMartin Vogel,martin\n"));
+  expect(outcomeOf(applyTeacherInputs, alone, "Lab1_Paula_Martin", []).isWarned).toBe(true);
+});
+
+test("a learner who handed in nothing is shown with the files that name them", () => {
+  const results = ["martin", "ehorn"].map((learner) => ({ learner, exercises: [], problems: [] }));
+  const answers = new Map([["ehorn", [{ id: "a", name: "with Nina Roth.ts" }]]]);
+  const batch = { sandbox: { level: "none" }, results, remarks: [], ungraded: [], answers } as unknown as Batch;
+  expect(applyTeacherInputs(batch, { roster, marks: [] }).remarks).toEqual([
+    "Handed in nothing: Sophie Martin (but see martin), Nina Roth (but see ehorn/with Nina Roth.ts), " +
+      "Jörg Martin (but see martin), Dana Scott",
+  ]);
+});
+
+test.each([
+  ["hw1_54321_54322_a.ts", "hw1_54321_54322"],
+  ["horneva_54321_54322_a.ts", "horneva_54321"],
+])("a partner's number is not taken for Canvas's number of a file: %s", (file, learner) => {
+  const isLearner = (name: string): boolean => createOwnerFinder(roster.people)(name).kind === "known";
+  expect(parsePlatformName(file, isLearner)?.learner).toBe(learner);
+});
+
+const seeded = { seed: 1, numRuns: 300 };
+
+test("in generated classes, no mark goes to the wrong learners without a warning", () => {
+  const property = fc.property(classes(true), ({ csv, name, authors, others }) => {
+    const { owners, isWarned } = outcomeOf(applyTeacherInputs, readRoster(Buffer.from(csv)), name, others);
+    if (!isWarned) expect(owners).toEqual(authors);
+  });
+  fc.assert(property, seeded);
+});
+
+test("the first matching rule alone is certain of a wrong owner in these classes", { tags: "long" }, () => {
+  const wrong = fc.sample(classes(true), seeded).filter(({ csv, name, authors }) => {
+    const { kind, people } = createOwnerFinder(readRoster(Buffer.from(csv)).people)(name);
+    return kind === "known" && people.some((person) => !authors.includes(person.name));
+  });
+  expect(wrong).not.toEqual([]);
+});
+
+test.each([true, false])("a right first match stays, and gains a warning only if names overlap (%s)", (overlaps) => {
+  const property = fc.property(classes(overlaps), ({ csv, name, authors, others }) => {
+    const list = readRoster(Buffer.from(csv));
+    const { kind, people } = createOwnerFinder(list.people)(name);
+    fc.pre(kind === "known" && String(people.map((person) => person.name).toSorted()) === String(authors));
+    const { owners, isWarned } = outcomeOf(applyTeacherInputs, list, name, others);
+    expect(owners).toEqual(authors);
+    if (!overlaps) expect(isWarned).toBe(false);
+  });
+  fc.assert(property, { ...seeded, numRuns: 100 });
+});

@@ -3,9 +3,17 @@
  *
  * For each required name, an edited definition in a tagged cell counts. Where it is missing or still the stub, the
  * learner's last definition before the check counts, or the last of all if there is no check. Helpers may come from any
- * cell. A draft in another cell may not even compile, so graders also try the tagged cells alone (`fallbacks`).
+ * cell. A draft in another cell may not even compile, and a statement that was left out may matter, so graders also try
+ * other readings (`fallbacks`).
  */
-import { isChangeOf, neededStatements, splitCell, withoutLayout, type CellStatement } from "./answer-statements";
+import {
+  fileOf,
+  isChangeOf,
+  neededStatements,
+  splitCell,
+  withoutLayout,
+  type CellStatement,
+} from "./answer-statements";
 import { isObject } from "./json";
 import type { Cell } from "./nbformat";
 
@@ -35,6 +43,8 @@ export interface Reading {
   readonly source: string;
   /** Where its parts come from: `series, parallel from cell 3; kOfN from cell 4`. Empty if it has none. */
   readonly taken: string;
+  /** Whether it has statements that change its values only through a function, such as `search();`. */
+  readonly hasCalls?: boolean;
 }
 
 export interface NotebookAnswer extends Reading {
@@ -46,7 +56,8 @@ export interface NotebookAnswer extends Reading {
   readonly cellCount: number;
   /**
    * Readings that count instead if they earn more: the tagged cells alone. Without a tag, the last definitions of all,
-   * and the last cell before the check that has a required name. They often equal the answer.
+   * and the last cell before the check that has a required name. Then the answer as it runs from the top, and last its
+   * cells as they are written. They often equal the answer.
    */
   readonly fallbacks: readonly Reading[];
 }
@@ -125,7 +136,11 @@ class AnswerFinder {
       left: this.#left(selection),
       isInTaggedCells: required.every(this.#isTagged),
       cellCount: new Set(needed.map(({ cell }) => cell)).size,
-      fallbacks: fallbacks.map((fallback) => this.#readingOf(fallback)),
+      fallbacks: [
+        ...fallbacks.map((fallback) => this.#readingOf(fallback)),
+        this.#asRun(selection),
+        ...this.#asWritten(fallbacks.at(-1)!),
+      ],
     };
   }
 
@@ -217,6 +232,53 @@ class AnswerFinder {
     return { needed, cells };
   }
 
+  /** The answer when its last cell has run: with the helpers above it, and the calls that change their values. */
+  #asRun({ needed: selected, cells }: Selection): Reading {
+    const { names } = this.#query;
+    const lastCell = Math.max(...cells);
+    const hasRun = ({ cell }: CellStatement): boolean => cell <= lastCell;
+    const definitionOf = (name: string): readonly CellStatement[] => {
+      const all = this.#definitions.get(name) ?? [];
+      const definition = names.includes(name)
+        ? all.findLast((one) => selected.has(one))
+        : (all.findLast(hasRun) ?? all[0]);
+      return definition === undefined ? [] : [definition];
+    };
+    const actions = this.#statements
+      .filter((statement) => statement.isAction && hasRun(statement))
+      .map((action) => {
+        const reached = [action, ...neededStatements(action.usedNames, definitionOf)];
+        const passed = reached.some(({ changesArguments }) => changesArguments) ? action.usedNames : [];
+        return { action, changes: [...action.changes, ...passed, ...reached.flatMap((one) => one.changesWhenCalled)] };
+      });
+    const needed = neededStatements(names, (name) =>
+      definitionOf(name).flatMap((definition) => {
+        const later = actions.filter(({ action, changes }) => action.cell >= definition.cell && changes.includes(name));
+        return [definition, ...later.map(({ action }) => action)];
+      }),
+    );
+    const reading = this.#readingOf({ needed, cells });
+    const hasCalls = [...needed].some((statement) => statement.isAction && !selected.has(statement));
+    return hasCalls ? { ...reading, taken: `${reading.taken}, with the calls that change them`, hasCalls } : reading;
+  }
+
+  /** The cells without any change, so that code earns at least what it would earn as a file. */
+  #asWritten({ cells }: Selection): readonly Reading[] {
+    const written = this.#cells.filter((_, index) => cells.has(index));
+    if (written.length === 0) return [];
+    const labels = written.map(({ label }) => label).join(", ");
+    return [{ source: written.map(({ source }) => source).join("\n\n"), taken: `all of ${labels}, as it is written` }];
+  }
+
+  /** Whether the learner imports a name in these cells that only other code uses, such as a plot. */
+  #importsForOthers({ needed, cells }: Selection): boolean {
+    const usedAnywhere = new Set(this.#statements.flatMap(({ usedNames }) => usedNames));
+    const usedInAnswer = new Set([...needed].flatMap(({ usedNames }) => usedNames));
+    return this.#statements
+      .filter((statement) => cells.has(statement.cell) && this.#isEdited(statement))
+      .some(({ imports }) => [...imports.keys()].some((name) => usedAnywhere.has(name) && !usedInAnswer.has(name)));
+  }
+
   /** Cells that have all of the answer and nothing else stay as they are, so that errors have their line numbers. */
   #readingOf({ needed, cells }: Selection): Reading {
     const statements = this.#statements.filter((statement) => needed.has(statement));
@@ -224,8 +286,8 @@ class AnswerFinder {
       needed.has(statement) ? cells.has(statement.cell) : !cells.has(statement.cell) || statement.isImportOrType,
     );
     const wholeCells = this.#cells.filter((_, index) => cells.has(index)).map(({ source }) => source);
-    const source =
-      isSelfContained || needed.size === 0 ? wholeCells.join("\n\n") : statements.map(({ text }) => text).join("\n");
+    const staysWhole = needed.size === 0 || (isSelfContained && !this.#importsForOthers({ needed, cells }));
+    const source = staysWhole ? wholeCells.join("\n\n") : fileOf(statements, this.#query.names);
     const parts = [...namesByCell(statements)].map(([cell, names]) => `${names} from ${this.#cells[cell]!.label}`);
     return { source, taken: parts.join("; ") };
   }

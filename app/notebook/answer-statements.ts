@@ -3,6 +3,7 @@
  * code, so the file gets only what the required names need. `answer-cells.ts` decides which definitions count.
  */
 import { statementsOf } from "./dependencies/parse-cell";
+import type { Uses } from "./dependencies/statement";
 
 export interface CellStatement {
   /** The index of its cell. */
@@ -15,25 +16,42 @@ export interface CellStatement {
   readonly declares: readonly string[];
   /** The variables that the statement mutates (`seen.add(1)`, `count += 1`). Empty if it declares a name. */
   readonly changes: readonly string[];
+  /** The variables that its functions mutate when they are called. */
+  readonly changesWhenCalled: readonly string[];
+  /** Whether its functions mutate their arguments. */
+  readonly changesArguments: boolean;
+  /** Whether it declares nothing and could stand in a file, as a call or a loop can. */
+  readonly isAction: boolean;
+  /** For each imported name, a statement that imports it alone. */
+  readonly imports: ReadonlyMap<string, string>;
   readonly usedNames: readonly string[];
   /** Whether the statement is an import or a type, and so harmless if unused. */
   readonly isImportOrType: boolean;
 }
 
+const changedIn = (uses: Uses): readonly string[] =>
+  [...uses].filter(([, use]) => use.isReassigned || use.mutationDepth !== 0).map(([name]) => name);
+
 export function splitCell(source: string, cell = 0): readonly CellStatement[] {
   const statements = statementsOf(source).toSorted((a, b) => a.from - b.from);
-  return statements.map(({ from, to, declares, immediateUses, deferredUses, hasTopLevelAwait }, index) => {
+  return statements.map((statement, index) => {
+    const { from, to, declares, immediateUses, deferredUses, changesArguments, hasTopLevelAwait } = statement;
     const names = hasTopLevelAwait ? [] : [...declares.keys()];
-    const changedNames = [...immediateUses]
-      .filter(([, use]) => use.isReassigned || use.mutationDepth !== 0)
-      .map(([name]) => name);
+    const isAction = !hasTopLevelAwait && names.length === 0;
+    const imports = new Map<string, string>();
+    for (const [name, { importStatement }] of declares)
+      if (importStatement !== null) imports.set(name, importStatement);
     const code = source.slice(from, to).replace(/^export\s+/, "");
     return {
       cell,
       text: source.slice(statements[index - 1]?.to ?? 0, to),
       code: withoutLayout(code),
       declares: names,
-      changes: hasTopLevelAwait || names.length > 0 ? [] : changedNames,
+      changes: isAction ? changedIn(immediateUses) : [],
+      changesWhenCalled: changedIn(deferredUses),
+      changesArguments,
+      isAction,
+      imports,
       usedNames: [...immediateUses.keys(), ...deferredUses.keys()],
       isImportOrType: /^(?:import|type|interface)\b/.test(code),
     };
@@ -64,6 +82,19 @@ export function neededStatements(
     }
   }
   return needed;
+}
+
+/** The statements as a file. Imports lose the names that it does not use, which the exercise may forbid, or has already. */
+export function fileOf(statements: readonly CellStatement[], required: readonly string[]): string {
+  const missing = new Set([...required, ...statements.flatMap(({ usedNames }) => usedNames)]);
+  for (const { declares, imports } of statements)
+    if (imports.size === 0) for (const name of declares) missing.delete(name);
+  const texts = statements.map(({ text, imports }) => {
+    const kept = [...imports].filter(([name]) => missing.has(name));
+    for (const [name] of kept) missing.delete(name);
+    return kept.length === imports.size ? text : kept.map(([, statement]) => statement).join(" ");
+  });
+  return texts.join("\n");
 }
 
 export const isChangeOf = (definition: CellStatement, { changes }: CellStatement): boolean =>

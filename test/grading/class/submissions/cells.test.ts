@@ -22,8 +22,9 @@ const cellsOf = (texts: readonly string[]) =>
   }));
 
 /** What `double(3)` gives. */
-async function doubled(...cells: readonly string[]): Promise<unknown> {
-  const { source } = findAnswer(cellsOf(cells), query);
+const doubled = (...cells: readonly string[]): Promise<unknown> => doubledBy(findAnswer(cellsOf(cells), query));
+
+async function doubledBy({ source }: { readonly source: string }): Promise<unknown> {
   const bundled = await bundleAnswer({ source, name: "the cells", root, exports: ["double"] });
   if (bundled.kind === "refused") return bundled.problems.join("; ");
   return realmAnswer(bundled.script).call("double", 3);
@@ -90,6 +91,31 @@ test.each([
   ["a counter in a cell that was copied", [`*${stub}`, "let factor = 1; factor++;", "let factor = 1; factor++;"]],
 ])("%s", async (_what, cells) => {
   expect(await doubled(...cells)).toBe(6);
+});
+
+const scaled = "const fixed = best;\nconst double = (n: number) => fixed * n;";
+const search = "let best = 0; function search() { best = 2; }";
+const plot = 'import { chart, show } from "distlab"; show(chart([]));';
+
+test.each([
+  ["a call in the tagged cell", [`*${search} search(); ${scaled}`]],
+  ["a call whose result is not used", [`*${search} const unused = search(); ${scaled}`]],
+  ["a call in a cell without a tag", [`${search} const unused = search(); ${scaled}`, check]],
+  ["a call beside a plot", [`*${search} search(); ${plot} ${scaled}`]],
+  ["a call in the cell above", [`${search} search();`, `*${scaled}`]],
+  [
+    "a call that fills its argument",
+    ["const all = []; const add = (to) => to.push(2); add(all);", `*const [best] = all; ${scaled}`],
+  ],
+  ["a helper above, which a scratch cell declares again", ["const best = 2;", `*${scaled}`, "const best = 5;", check]],
+])("another reading has %s", async (_what, cells) => {
+  const readings = findAnswer(cellsOf(cells), query).fallbacks;
+  expect(await Promise.all(readings.map((reading) => doubledBy(reading).catch(String)))).toContain(6);
+});
+
+test.each(["\n", "|"])("an import loses the names that only a plot uses (%#)", (between) => {
+  const code = `*import { chart, majority } from "distlab"; const double = (n) => majority(3) * n;${between}chart([]);`;
+  expect(findAnswer(cellsOf(code.split("|")), query).source).toMatch(/^import { majority } from "distlab";\s+const/);
 });
 
 test("a mistake in the answer's own cell is told", async () => {

@@ -1,9 +1,10 @@
-/** The test suites, each a folder of test/, and the quick tests among them. See docs/testing.md. */
+/** The test suites, each a folder of test/, the quick tests among them, and a learner's answers. See docs/testing.md. */
 import { availableParallelism } from "node:os";
 import { defineConfig, type TestProjectConfiguration } from "vitest/config";
 import { parseCLI } from "vitest/node";
-import { pluginsOf } from "./test/support/plugins.ts";
-import { SlowFilesFirst } from "./test/support/slow-files-first.ts";
+import { answersAt, answersProject } from "./app/vitest/answers.ts";
+import { pluginsOf } from "./app/vitest/plugins.ts";
+import { SlowFilesFirst } from "./app/vitest/slow-files-first.ts";
 
 interface Suite {
   /** The time limit of a case. */
@@ -57,6 +58,9 @@ const namedSuites = [options.project ?? []].flat().map((name) => `test/${name}`)
 const named = [...filter, ...namedSuites].join(" ").replaceAll("\\", "/");
 const isQuick = hasCommandLine && named === "" && !options.tagsFilter;
 const selection = isQuick ? { tagsFilter: ["!long && !sample && !release"], update: "none" as const } : {};
+const answersByFilter = filter.map((argument) => answersAt(argument, process.cwd()));
+const answers = answersByFilter.flat();
+const namesOnlyAnswers = answers.length > 0 && answersByFilter.every(({ length }) => length > 0);
 
 function projectOf(
   name: string,
@@ -65,6 +69,8 @@ function projectOf(
   const files = isQuick ? quick : ["**/*"];
   if (files.length === 0 || (isManual && !named.includes(`test/${name}`))) return [];
   const isOwn = name === "own";
+  // Each project takes time to start, and only a test of your own can have an answer's folder in its path.
+  if (namesOnlyAnswers && !isOwn) return [];
   const otherFolders = isOwn ? [...Object.keys(suites), "formats"].filter((folder) => folder !== name) : [];
   const timeoutMs = (process.env["DISTLAB_SOAK"] === "1" ? 10 : minutes) * 60_000;
   const test = {
@@ -78,8 +84,8 @@ function projectOf(
     hookTimeout: timeoutMs,
     maxConcurrency: availableParallelism(),
     ...(!isOwn && !isManual && { runner: "test/support/runner.ts" }),
-    globalSetup: "test/support/shared-folder.ts",
-    setupFiles: "test/support/require-build.ts",
+    globalSetup: "app/vitest/shared-folder.ts",
+    setupFiles: "app/vitest/require-build.ts",
     // resvg can be initialised only once, so it is loaded anew with each file, as the code that uses it is.
     server: { deps: { external: [/\/(?:lib|app)\/dist\//], inline: [/@resvg\/resvg-wasm/] } },
     // `npm run author` prints only the message of a failure, so that has to show the values.
@@ -97,6 +103,9 @@ export default defineConfig({
     sequence: { sequencer: SlowFilesFirst },
     experimental: { fsModuleCache: true },
     coverage: { include: ["lib/**/*.ts"], exclude: ["lib/dist/**"], reporter: ["text-summary", "html", "json"] },
-    projects: Object.entries(suites).flatMap(([name, suite]) => projectOf(name, suite)),
+    projects: [
+      ...Object.entries(suites).flatMap(([name, suite]) => projectOf(name, suite)),
+      ...(answers.length > 0 ? [await answersProject(answers)] : []),
+    ],
   },
 });

@@ -25,6 +25,7 @@ const requireShim =
 /** Maps each output file in app/dist to its source in app/, both without extensions. */
 const programs = {
   "cli/main": "cli/main",
+  "cli/answer-tests": "cli/check/answer-tests",
   "cli/seeds-thread": "cli/seeds-thread",
   "course/grader": "work/disk/grader",
   "course/prerender-thread": "course/prerender-thread",

@@ -3,6 +3,7 @@ import { spawnSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { isAbsolute, join, posix, relative } from "node:path";
 import { parseCLI } from "vitest/node";
+import { answersAt } from "./answer-paths.mjs";
 import { root } from "./setup.mjs";
 import { aliasesOf, pathsByProject } from "./test-aliases.mjs";
 
@@ -41,7 +42,10 @@ const filesWith = (part) => testFiles.filter((path) => path.toLowerCase().includ
 function filtersFor(name) {
   if (suites.includes(name)) return [`test/${name}/`];
   const given = posix.normalize((isAbsolute(name) ? relative(root, name) : name).replaceAll("\\", "/")).toLowerCase();
+  if (answersAt(name, root).length > 0) return [given === "exercises" ? "exercises/" : given];
   const part = [given, ...aliasesOf(given)].find((one) => filesWith(one).length > 0);
+  if (part === undefined && given.startsWith("exercises/"))
+    throw new RangeError(`There is no exercise at "${name}". Name a chapter's folder in exercises/, or a file in it.`);
   if (part === undefined)
     throw new RangeError(`Unknown test suite or path "${name}". The suites are: ${suites.join(", ")}.`);
   // Vitest needs a whole path before `:LINE`, and so does vitest.config.ts for a suite that is run by hand.

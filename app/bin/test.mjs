@@ -18,7 +18,9 @@ async function selectionOrExit() {
 }
 
 function defaultOptions() {
-  const options = ["--reporter=./test/support/progress.mjs"];
+  // A report on answers may be read by a program, so nothing is added to it.
+  const hasOwnReport = args.some((arg) => arg.startsWith("--reporter")) && selection[0].startsWith("exercises/");
+  const options = hasOwnReport ? [] : ["--reporter=./app/vitest/progress.mjs"];
   if (process.env.DISTLAB_TEST_REPORT) options.push("--reporter=./test/support/json-report.mjs");
   // Vitest would leave one core free, which is half of a machine with two.
   if (!args.some((arg) => arg.startsWith("--maxWorkers"))) options.push(`--maxWorkers=${availableParallelism()}`);
@@ -29,7 +31,7 @@ setUp(args.length === 0 ? ["commands"] : []);
 const selection = await selectionOrExit();
 // Tests with fixed seeds then search for failing ones: test/search/search.ts.
 if (/--search|--project[= ]seeds/.test(args.join(" "))) process.env.DISTLAB_SOAK = "1";
-// test/support/plugins.ts reads this.
+// app/vitest/plugins.ts reads this.
 process.env.DISTLAB_TEST_BUILD = args.includes("--coverage") ? "0" : "1";
 const vitest = [join(root, "node_modules/vitest/vitest.mjs"), "run", ...selection, ...defaultOptions()];
 process.exit(spawnSync(process.execPath, vitest, { cwd: root, stdio: "inherit" }).status ?? 1);

@@ -37,14 +37,17 @@ export interface Context {
   onInterrupt(stop: () => void): () => void;
 }
 
+/** What checking an answer needs, which Vitest can supply too. */
+export type CheckContext = Pick<Context, "root" | "learner" | "cwd" | "out" | "error">;
+
 /** Formats a path in the learner's folder: relative if that folder is the course or the cwd, otherwise absolute. */
 export const displayPath = ({ root, learner, cwd }: Context, path: string): string =>
   learner === root || learner === cwd ? path : join(learner, path);
 
-export const courseFoldersOf = ({ root, learner }: Context): CourseFolders => ({ course: root, learner });
+export const courseFoldersOf = ({ root, learner }: CheckContext): CourseFolders => ({ course: root, learner });
 
 /** Makes a callback that warns of a failed save. The command still succeeds. */
 export const saveFailureReporter =
-  ({ error, learner }: Context): SaveErrorHandler =>
+  ({ error, learner }: CheckContext): SaveErrorHandler =>
   (_path, code) =>
     error.line(`not saved: ${learner} cannot be written (${code}); ${homeVariable} names another folder`);

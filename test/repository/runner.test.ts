@@ -122,13 +122,11 @@ function smallCourse(files: Record<string, string>) {
   for (const path of [
     "package.json",
     "vitest.config.ts",
-    "test/support/shared-folder.ts",
-    "test/support/require-build.ts",
+    "app/vitest",
+    "app/bin/answer-paths.mjs",
     "test/support/runner.ts",
-    "test/support/plugins.ts",
-    "test/support/slow-files-first.ts",
   ])
-    cpSync(join(root, path), join(cwd, path));
+    cpSync(join(root, path), join(cwd, path), { recursive: true });
   mkdirSync(join(cwd, "node_modules"));
   symlinkSync(join(root, "node_modules/vitest"), join(cwd, "node_modules/vitest"), "junction");
   for (const path of ["lib/index.ts", "lib/dist/index.js"]) write(path, "export const value = 1;");
@@ -148,7 +146,9 @@ function smallCourse(files: Record<string, string>) {
 
 describe("Vitest", () => {
   const probe = 'test("probe", () => expect(value).toBe(1));';
-  const reporters = ["progress", "json-report"].map((name) => `--reporter=${join(root, `test/support/${name}.mjs`)}`);
+  const reporters = ["app/vitest/progress.mjs", "test/support/json-report.mjs"].map(
+    (path) => `--reporter=${join(root, path)}`,
+  );
 
   test.each(["library/a", "programs/a"])("sees each edit of the library in %s, also in watch mode", async (path) => {
     const { write, watch } = smallCourse({ [path]: probe });

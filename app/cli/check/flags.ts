@@ -2,7 +2,7 @@
 import { resolve } from "node:path";
 import { InvalidArgumentError } from "commander";
 import { grading } from "distlab";
-import type { Context } from "../context";
+import type { CheckContext } from "../context";
 import { UsageError } from "../errors";
 import { formatCount } from "../terminal";
 
@@ -51,7 +51,7 @@ export function parseReplay(text: string): TypedFlags["replay"] {
 export function resolveReplay(
   ids: readonly string[],
   { replay, stage }: TypedFlags,
-  { root }: Context,
+  { root }: CheckContext,
 ): Flags["replay"] {
   if (replay === undefined) return undefined;
   const exercise = ids.length === 1 ? grading.loadExercise(root, ids[0]!) : undefined;
@@ -65,7 +65,11 @@ export function resolveReplay(
 }
 
 /** The file that is checked instead of the learner's answer, if any. */
-export function overrideFileOf(id: string, { file, solutions }: Flags, { root, cwd }: Context): string | undefined {
+export function overrideFileOf(
+  id: string,
+  { file, solutions }: Flags,
+  { root, cwd }: CheckContext,
+): string | undefined {
   if (file !== undefined) return resolve(cwd, file);
   return solutions === true ? grading.exerciseFiles(root, id).solution : undefined;
 }

@@ -1,10 +1,10 @@
 /** What `distlab check` prints for one exercise, as text or as JSON. */
 import { grading } from "distlab";
 import { terminalStyles } from "../commands/exercise-ids";
-import type { Context } from "../context";
+import type { CheckContext } from "../context";
 import type { Flags } from "./flags";
 
-export function formatResult(result: grading.ExerciseResult, flags: Flags, { out }: Context): string {
+export function formatResult(result: grading.ExerciseResult, flags: Flags, { out }: CheckContext): string {
   const full = flags.full === true;
   const emphasis = terminalStyles(out);
   if (flags.replay) return grading.explainCheck(result.checks[flags.replay.check - 1]!, { emphasis, full });

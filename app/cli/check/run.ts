@@ -4,7 +4,7 @@ import { grading } from "distlab";
 import { answerOrStubPath, answerPath } from "../../work/disk/answers";
 import { learnersCores, openLearnersWork, type DiskCheckOptions } from "../../work/disk/grader";
 import { seedOffset, terminalStyles } from "../commands/exercise-ids";
-import { courseFoldersOf, saveFailureReporter, type Context } from "../context";
+import { courseFoldersOf, saveFailureReporter, type CheckContext } from "../context";
 import { StatusLine } from "../terminal";
 import { overrideFileOf, type Flags } from "./flags";
 
@@ -13,7 +13,7 @@ const barWidth = 20;
 export async function checkWithProgress(
   id: string,
   flags: Flags,
-  context: Context,
+  context: CheckContext,
   signal: AbortSignal,
 ): Promise<grading.ExerciseResult> {
   const status = new StatusLine(context.error);
@@ -45,7 +45,7 @@ export async function checkWithProgress(
 }
 
 /** Prints the verdict on the learner's stage, which is checked before the earlier ones. */
-function printEarlyVerdict(id: string, verdict: grading.CheckResult, { error, root }: Context): void {
+function printEarlyVerdict(id: string, verdict: grading.CheckResult, { error, root }: CheckContext): void {
   const hasSteps = grading.loadExercise(root, id).stages![verdict.stage! - 1]!.steps !== undefined;
   if (verdict.passed) error.line(`✓ Stage ${verdict.stage}: ${verdict.name}`);
   // Only the whole report can say which step to work on.
@@ -59,7 +59,7 @@ function runChecks(
   id: string,
   options: DiskCheckOptions,
   flags: Flags,
-  context: Context,
+  context: CheckContext,
 ): Promise<grading.ExerciseResult> {
   const { root, learner } = context;
   const folders = courseFoldersOf(context);

@@ -8,7 +8,7 @@ import { optionalAmong } from "../../course/chapter-headers";
 import { inReadingOrder, meantAmong } from "../../course/reading-order";
 import { isUntouched } from "../../course/released-stubs";
 import { courseFoldersOf } from "../context";
-import type { Context } from "../context";
+import type { CheckContext, Context } from "../context";
 import { UsageError } from "../errors";
 import { nearest } from "../suggest";
 import type { Writer } from "../terminal";
@@ -72,7 +72,7 @@ export async function currentExerciseId(context: Context): Promise<string> {
 }
 
 /** Whether the learner's file differs from the exercise's starter code. */
-export async function isExerciseStarted(context: Context, id: string): Promise<boolean> {
+export async function isExerciseStarted(context: CheckContext, id: string): Promise<boolean> {
   const { stub } = grading.exerciseFiles(context.root, id);
   const answer = answerOrStubPath(courseFoldersOf(context), id);
   const [answerBytes, stubBytes] = await Promise.all([answer, stub].map((path) => readIfPresent(path)));

@@ -1,4 +1,5 @@
 /** Reads one learner's submitted files, including archives and notebooks, and finds candidate answers in them. */
+import { isSupportFile } from "../../course/exercises-folder";
 import { parseNotebook } from "../../notebook/nbformat";
 import { toUtf8 } from "../../work/disk/encoding";
 import { archiveSource } from "./archive";
@@ -92,13 +93,19 @@ export async function gatherFiles(learner: Learner, context: GatherContext): Pro
   // The course's own files are dropped, including candidates that match only by the functions that they declare.
   const isCourseFile = (path: string): boolean =>
     isChapterCopy(path) || listing.courseCopies.some((folder) => belongsToCourseCopy(path, folder));
+  // A learner may have renamed `exercises/`, or packed only its contents.
+  const isBesideAnswers = (path: string): boolean => {
+    const folder = path.slice(0, path.lastIndexOf("/") + 1);
+    const hasChapters = accumulator.possible.some((answer) => answer.name === `${folder}${answer.id}.ts`);
+    return isSupportFile(hasChapters ? `exercises/${path.slice(folder.length)}` : path);
+  };
   return {
     learner: name,
     possible: accumulator.possible.filter(
       ({ matchingIds, name: path }) => matchingIds === undefined || !isCourseFile(path),
     ),
     unnamed: accumulator.unnamed.filter((file) => !isCourseFile(file.name)),
-    others: accumulator.others.filter((path) => !isCourseFile(path)),
+    others: accumulator.others.filter((path) => !isCourseFile(path) && !isBesideAnswers(path)),
     problems: accumulator.problems,
     remarks: accumulator.remarks,
     ...(metadata.handedIn === null ? { downloaded: accumulator.newest } : {}),

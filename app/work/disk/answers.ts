@@ -6,6 +6,7 @@ import { writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { digest, errorCode, withPathLock, readIfPresent } from "./files";
 import { replaceFile } from "./replace";
+import { editorRules } from "../../course/exercises-folder";
 import type { CourseFolders } from "../../course/folders";
 import { linkLibrary } from "../../course/library-link";
 import { DiskStore } from "./disk-store";
@@ -34,9 +35,6 @@ export const createStubReader =
   ({ course }: Pick<CourseFolders, "course">) =>
   async (id: string): Promise<string | null> =>
     (await readIfPresent(join(course, "test", "exercises", `${id}.ts`)))?.toString("utf8") ?? null;
-
-/** The text of `exercises/tsconfig.json`. */
-export const editorRules = '{ "extends": "../node_modules/distlab/editor/tsconfig.json", "include": ["."] }\n';
 
 /** Makes an editor judge the answers by the check's type rules, unless the learner has rules of their own. */
 async function addEditorRules({ learner }: CourseFolders): Promise<void> {

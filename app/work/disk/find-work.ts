@@ -3,7 +3,7 @@
 // chapters there are compared with their published versions.
 import { readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { editorRules } from "./answers";
+import { isUneditedSupportFile } from "../../course/exercises-folder";
 import { chapterDigestsOf, isChapter, isChapterAt } from "./chapter-file";
 import type { ChapterDigests } from "../chapter-digests";
 import { parseJsonFields } from "../json-fields";
@@ -51,11 +51,11 @@ export async function readLearnerFile(root: string, path: string, targetPath = p
 
 const exerciseIdOf = (path: string): string => path.replace(/^exercises\//, "").replace(/\.ts$/, "");
 
-/** Whether an answer equals an unedited stub: a release's, or that of a course in one of the `roots`. */
+/** Whether a file in `exercises/` is unedited: as in a release, or the stub of a course in one of the `roots`. */
 export async function isStub(roots: readonly string[], path: string, content: Buffer): Promise<boolean> {
   const text = toUnixLineEndings(content);
   const id = exerciseIdOf(path);
-  if (isUntouched(id, text.toString())) return true;
+  if (isUntouched(id, text.toString()) || isUneditedSupportFile(path, text.toString())) return true;
   if (firstEditionStubs[id] !== undefined && digest(text).startsWith(firstEditionStubs[id])) return true;
   const stubs = await Promise.all(roots.map((root) => readIfPresent(join(root, "test", path)).catch(() => null)));
   return stubs.some((stub) => stub !== null && toUnixLineEndings(stub).equals(text));
@@ -173,7 +173,6 @@ export async function findWork(folder: string, course: string): Promise<Importab
   for (const path of await listFilesBelow(folder, "exercises")) {
     examined.push(path);
     const file = await readLearnerFile(folder, path);
-    if (path === "exercises/tsconfig.json" && String(toUnixLineEndings(file.content)) === editorRules) continue;
     if (stubDigests[exerciseIdOf(path)] === digest(file.content)) continue;
     if (!(await isStub([folder, course], path, file.content))) files.push(file);
   }

@@ -8,7 +8,7 @@ import type { TestSpecification } from "vitest/node";
 
 const root = join(import.meta.dirname, "../..");
 const library = join(root, "lib");
-const withSlashes = (path: string): string => path.replaceAll("\\", "/");
+export const withSlashes = (path: string): string => path.replaceAll("\\", "/");
 
 /**
  * The library's suite imports the source, except under `npm test`, because Node loads a build much faster. The other

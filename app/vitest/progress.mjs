@@ -41,7 +41,7 @@ export default class ProgressReporter extends DefaultReporter {
     this.#ended += 1;
     if (!file.ok()) this.#failed += 1;
     // Vitest gives the reasons at the end, which a run that is cut short never reaches.
-    for (const test of this.isTTY ? [] : file.children.allTests("failed")) {
+    for (const test of this.isTTY || file.project.name === "answers" ? [] : file.children.allTests("failed")) {
       this.log(`── failed: ${test.fullName}\n${test.result().errors?.[0]?.stack?.slice(0, 1500)}`);
     }
     const part = (count) => Math.floor((count * parts) / this.#files);

@@ -12,6 +12,7 @@ export interface World {
   readonly isOverheard?: boolean;
   readonly bankMoves?: boolean;
   readonly usesMinutes?: boolean;
+  readonly contractChanges?: boolean;
   readonly isMetered?: boolean;
   readonly firstAccount?: bigint;
 }
@@ -43,11 +44,13 @@ export const secret = "Bob's secret";
 export const weekMs = 20_000;
 const weekAt = (ms: number): number => Math.floor(ms / weekMs);
 
-export const contractVersionIn = (week: number): number => [1, 2, 2, 2][week] ?? 3;
-const rateIn = (week: number): number => [20, 24, 22][contractVersionIn(week) - 1]!;
+export const contractVersionIn = ({ contractChanges }: World, week: number): number =>
+  contractChanges ? ([1, 2, 2, 2][week] ?? 3) : 1;
+const rateIn = (world: World, week: number): number => [20, 24, 22][contractVersionIn(world, week) - 1]!;
 
 /** Each employee's timesheet and wages. */
-export function staffIn({ people = 2, usesMinutes, firstAccount = 101n }: World, week: number) {
+export function staffIn(world: World, week: number) {
+  const { people = 2, usesMinutes, firstAccount = 101n } = world;
   return Array.from({ length: people }, (_, index) => {
     const minutes = usesMinutes && week > 0 ? [630, undefined, 30][index] : undefined;
     const hours = minutes === undefined ? 30 + index + 2 * week : minutes / 60;
@@ -55,7 +58,7 @@ export function staffIn({ people = 2, usesMinutes, firstAccount = 101n }: World,
       name: ["Cleo", "Dan", "Eve"][index] ?? `employee ${index + 1}`,
       account: String(firstAccount + BigInt(4 * index)),
       time: minutes === undefined ? { worked: hours, unit: "hours" } : { worked: minutes, unit: "minutes" },
-      euros: hours * rateIn(week),
+      euros: hours * rateIn(world, week),
     };
   });
 }
@@ -73,9 +76,9 @@ function officeIn(world: World): AnyProtocol {
   // Where nothing counts bytes, one letter stands for a document.
   const text = "x".repeat(world.bytesPerMs || world.isMetered ? 20_000 : 1);
   return server(({ kind, name, withScan }, week) => {
-    const version = contractVersionIn(week);
+    const version = contractVersionIn(world, week);
     if (kind === "contractVersion") return version;
-    if (kind === "contract") return { version, eurosPerHour: rateIn(week), text };
+    if (kind === "contract") return { version, eurosPerHour: rateIn(world, week), text };
     const employee = staffIn(world, week).find((one) => one.name === name);
     if (employee === undefined) return null;
     const fields = { accountText: employee.account, ...employee.time, ...(withScan !== false && { scan: text }) };

@@ -67,14 +67,14 @@ function problemOn(friday: Friday, world: World, week: number): string | undefin
   const lost = world.loss && friday.find((sent) => sent.lost);
   const isUnknown = result === "unknown" && lost !== undefined && isWithBank(lost);
   const ofWages = wagesProblem(friday, world, week, isUnknown);
-  if (ofWages) return `${ofWages}, and payWages ends with "${result}"`;
+  if (ofWages) return ofWages;
   if (result !== "paid" && !isUnknown) return `the wages are paid, but payWages ends with "${result}"`;
   const tookMs = Math.round(report.atMs - friday[0]!.atMs);
   const allowedMs = lost ? 5000 : 2000;
   if (tookMs > allowedMs) return `payWages takes ${tookMs} ms; at most ${allowedMs} are allowed`;
   const leak = world.isOverheard && friday.find(({ message }) => JSON.stringify(message).includes(secret));
   if (leak) return `Mallory reads the secret in the request "${leak.message.kind}"`;
-  const hasSameContract = week > 0 && contractVersionIn(week) === contractVersionIn(week - 1);
+  const hasSameContract = week > 0 && contractVersionIn(world, week) === contractVersionIn(world, week - 1);
   if (world.isMetered && hasSameContract && kilobytesOf(friday) > 10)
     return `the contract is unchanged, but the messages have ${Math.ceil(kilobytesOf(friday))} kB; at most 10 are allowed`;
   return undefined;
@@ -85,7 +85,7 @@ function expectPaid(answer: grading.Answer, world: World): readonly Sent[] {
   const fridays = runPayroll(answer, world);
   for (const [week, friday] of fridays.entries()) {
     const problem = problemOn(friday, world, week);
-    const hasNewContract = week > 0 && contractVersionIn(week) !== contractVersionIn(week - 1);
+    const hasNewContract = week > 0 && contractVersionIn(world, week) !== contractVersionIn(world, week - 1);
     const day = `on Friday ${week + 1}${hasNewContract ? " (the contract has changed)" : ""}`;
     grading.expectTrue(problem === undefined, `${day}, ${problem}`, { calls: callLines(friday) });
   }
@@ -93,10 +93,13 @@ function expectPaid(answer: grading.Answer, world: World): readonly Sent[] {
 }
 
 function loseEachMessage(answer: grading.Answer): void {
-  const sent = expectPaid(answer, { fridays: 2 }).filter(({ to }) => to !== "bob");
+  // An answer that misses a new contract even without a loss fails another check for that.
+  const changing = { fridays: 2, contractChanges: true };
+  const world = problemOn(runPayroll(answer, changing)[1]!, changing, 1) ? { fridays: 2 } : changing;
+  const sent = expectPaid(answer, world).filter(({ to }) => to !== "bob");
   for (const [index, { from, to }] of sent.entries()) {
     const nth = sent.slice(0, index + 1).filter((one) => one.from === from && one.to === to).length;
-    expectPaid(answer, { fridays: 2, loss: drop({ from, to, nth }) });
+    expectPaid(answer, { ...world, loss: drop({ from, to, nth }) });
   }
 }
 
@@ -132,12 +135,40 @@ export default grading.exercise({
       points: 1,
       run: loseEachMessage,
     }),
-    condition("the wages are on time from another continent", { people: 30, latencyMs: 75 }, "How many round trips are there in a row, and how long does each take?"),
-    condition("the wages are on time over a slow link", { people: 30, bytesPerMs: 125 }, "How large are the replies, and how much of them do you use?"),
-    condition("Mallory never sees the secret", { fridays: 2, isOverheard: true }, "What can he learn from one request?"),
-    condition("the wages are paid after the bank has moved", { fridays: 3, bankMoves: true }, "Where does this Friday's payment go?"),
-    condition("the wages are right after the office's new release", { people: 3, fridays: 2, usesMinutes: true }, "How many hours does each sheet stand for?"),
-    condition("a Friday needs little data, and uses the current contract", { fridays: 6, isMetered: true }, "Which large replies could you do without? How would you notice a new contract?"),
-    condition("accounts with 64-bit numbers get their wages", { firstAccount: 9007199254740993n }, "What does JSON.parse make of the account's number?"),
+    condition(
+      "the wages are on time from another continent",
+      { people: 30, latencyMs: 75 },
+      "How many round trips are there in a row, and how long does each take?",
+    ),
+    condition(
+      "the wages are on time over a slow link",
+      { people: 30, bytesPerMs: 125 },
+      "How large are the replies, and how much of them do you use?",
+    ),
+    condition(
+      "Mallory never sees the secret",
+      { fridays: 2, isOverheard: true },
+      "What can he learn from one request?",
+    ),
+    condition(
+      "the wages are paid after the bank has moved",
+      { fridays: 3, bankMoves: true },
+      "Where does this Friday's payment go?",
+    ),
+    condition(
+      "the wages are right after the office's new release",
+      { people: 3, fridays: 2, usesMinutes: true },
+      "How many hours does each sheet stand for?",
+    ),
+    condition(
+      "a Friday needs little data, and uses the current contract",
+      { fridays: 6, contractChanges: true, isMetered: true },
+      "Which large replies could you do without? How would you notice a new contract?",
+    ),
+    condition(
+      "accounts with 64-bit numbers get their wages",
+      { firstAccount: 9007199254740993n },
+      "What does JSON.parse make of the account's number?",
+    ),
   ],
 });

@@ -33,7 +33,7 @@ export function figureFaults({ cells }: Notebook): readonly string[] {
   );
 }
 
-export function summaryFaults({ cells }: Notebook): readonly string[] {
+export function summaryFaults({ cells }: Notebook, hasMechanism = true): readonly string[] {
   const summary = summaryCellsOf(cells);
   if (summary.length === 0) return ['no cell begins with "## Summary"'];
   const code = summary.filter(({ id }) => /^summary-(?:code|check)/.test(id));
@@ -48,7 +48,7 @@ export function summaryFaults({ cells }: Notebook): readonly string[] {
       ),
     ),
     ...unless(
-      code.some(({ outputs }) => outputs.length > 0),
+      !hasMechanism || code.some(({ outputs }) => outputs.length > 0),
       "no cell summary-code shows the result of a check",
     ),
     ...summary.filter(shows(controlMime, playerMime, predictMime)).map(({ id }) => `${id} cannot be printed`),

@@ -32,6 +32,9 @@ import { formFaults } from "./summaries";
 /** The summaries that need no model checker: they are about quantities, or about functions without messages. */
 const withoutChecker = new Set(["01", "03", "04", "06", "09", "10", "19"]);
 
+/** The summaries that are a list of questions, with no single mechanism to state and check. */
+const checklists = new Set(["02"]);
+
 const wordsPath = "test/notebooks/words.txt";
 
 export interface Course {
@@ -111,9 +114,11 @@ const chapterFaults = (root: string, id: string, stored: NotebookFile): readonly
 ];
 
 function lessonFaults(id: string, notebook: Notebook): readonly string[] {
-  const ofSummary = formFaults(notebook, !withoutChecker.has(id.slice(0, 2))).map((fault) => `the summary: ${fault}`);
+  const hasMechanism = !checklists.has(id.slice(0, 2));
+  const ofForm = hasMechanism ? formFaults(notebook, !withoutChecker.has(id.slice(0, 2))) : [];
+  const ofSummary = ofForm.map((fault) => `the summary: ${fault}`);
   return [
-    ...withRemedy([...summaryFaults(notebook), ...ofSummary], "see docs/summaries.md"),
+    ...withRemedy([...summaryFaults(notebook, hasMechanism), ...ofSummary], "see docs/summaries.md"),
     ...withRemedy(
       outcomeFaults(id, notebook),
       "give its run the option outcome, a function that says in words how the run ended",

@@ -1,6 +1,13 @@
 import type { Edit } from "../edits";
 
 export const edits: Edit[] = [
+  { invited: "all-eight", cell: "repaired", replace: [["??=", "="]], shows: /^7\. .*✗.*✗/m },
+  {
+    invited: "notation-reference",
+    cell: "counting-warehouse",
+    replace: [["out.save(state);", ""]],
+    shows: /shipped: 0/,
+  },
   { invited: "it-waits", cell: "spoilt", replace: [["slider(12,", "slider(13,"]], shows: /seed 13/ },
   { invited: "on-the-authors-desk", cell: "the-till", replace: [["loss: 0", "loss: 0.5"]], shows: /sold: [0-4]/ },
   {
@@ -9,9 +16,9 @@ export const edits: Edit[] = [
     replace: [["slider(10,", "slider(100,"]],
     shows: /arrives: 90 ms/,
   },
-  // The summary's checks catch a broken mechanism.
+  // The reliable call's checks catch a broken mechanism.
   {
-    invited: "summary-text",
+    invited: "reliable-call-rules",
     cell: "summary-code",
     replace: [["!(id in state.replies)", "true"]],
     run: "summary-check",

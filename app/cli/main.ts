@@ -44,6 +44,10 @@ linkLibrary({ course, learner });
 if (process.argv[2] === "--version" && existsSync(join(course, ".distlab/kept"))) {
   const { describeOlderMerges } = await import("../work/disk/update/older-merges");
   for (const line of await describeOlderMerges(course).catch(() => [])) context.error.line(line);
+  const { restoreDroppedCells } = await import("../work/disk/update/dropped-cells");
+  await restoreDroppedCells(course, (line) => context.error.line(line)).catch(({ message }: Error) =>
+    context.error.line(`distlab: the chapters could not be compared with their backups in .distlab/kept/: ${message}`),
+  );
 }
 const exitCode = await runCommandLine(process.argv.slice(2), context);
 // A user's script that `distlab run` has loaded may have set its own exit code, which must not be reset to 0.

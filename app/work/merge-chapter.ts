@@ -87,10 +87,14 @@ export function mergeChapterUpdate(base: ChapterDigests, mine: MergeSide, theirs
       "The course has removed what you had edited, and yours stays:",
     ),
   ];
-  const { cells, stranded, warning } = replaceStrandedCells(mergedCells, mine.notebook.cells, theirs.notebook.cells);
+  const { cells, carried, stranded, warning } = replaceStrandedCells(
+    mergedCells,
+    mine.notebook.cells,
+    theirs.notebook.cells,
+  );
   const conflicts = cells.filter(({ id }) => merged.conflicts.includes(id)).length;
   const notebook = { ...merged.notebook, cells };
-  return { notebook, conflicts, remarks: stranded > 0 ? [] : remarks, stranded, warning };
+  return { notebook, conflicts, remarks: stranded > 0 ? [] : remarks, carried, stranded, warning };
 }
 
 /** By id, the texts of the contested cells that can be merged by lines. */

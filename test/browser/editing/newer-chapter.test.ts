@@ -73,7 +73,7 @@ test("what was edited stays, the rest is new, and the reader hears of it once", 
   expectOnce(await again.page.getByText("The course has a newer version of this chapter").count()).toBe(0);
 });
 
-test("an edit that needs a removed name gives way, and the notice links to the earlier version", async () => {
+test("an edit that needs a removed name moves to the end, and the notice links to the earlier version", async () => {
   const file = course.notebook(chapter);
   const { page } = await open(await newContext(browser, server), server, chapter);
   await typeInto(page, "three", "const three = one;");
@@ -81,6 +81,7 @@ test("an edit that needs a removed name gives way, and the notice links to the e
   writeFileSync(file, readFileSync(file, "utf8").replace("const one", "const renamed"));
   await page.reload();
   await poll(() => textOf(page, "three")).toBe('const three = "old";');
+  await poll(() => textOf(page, "earlier-three")).toBe("const three = one;");
   await page.getByRole("link", { name: "Open your earlier version" }).click();
   await poll(() => textOf(page, "three")).toBe("const three = one;");
 });

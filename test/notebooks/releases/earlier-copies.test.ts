@@ -25,6 +25,7 @@ const chaptersByRelease = {
   "0.4.0": [...firstChapters, "09-sharding", "19-real-systems"],
   "0.5.0": ["10-cap"],
   "0.6.0": ["10-cap", "13-paxos", "15-raft-log"],
+  "0.7.0": ["02-eight-fallacies", "03-building-blocks", "18-sagas"],
 };
 
 /** Of every four cells, one gets a note, one is edited, and one gets a cell that uses its constants. */
@@ -79,10 +80,11 @@ for (const [version, chapters] of Object.entries(chaptersByRelease))
         expect(unexpected, `the notice says: ${news}`).toEqual([]);
         expect(JSON.stringify(failures.slice(0, 1))).not.toContain("Cannot find name");
 
-        // The chapters have kept all cells and names of 0.6.0, so such a copy keeps all edits, and they run.
+        // Every edit is still in the chapter. No name has changed its type since 0.6.0, so from then on they all run.
         const keptMarks = marksIn(notebook.cells, /MINE \d+/);
         const lostMarks = marksIn(mine, /MINE \d+/).filter((mark) => !keptMarks.includes(mark));
-        expect(version === "0.6.0" ? [...lostMarks, ...failures] : []).toEqual([]);
+        expect(lostMarks).toEqual([]);
+        expect(["0.6.0", "0.7.0"].includes(version) ? failures : []).toEqual([]);
 
         // All edits are in the chapter, or else in the notebook that the notice links to.
         const listed = await new CourseReader({ course, learner }, "overview").chapters();

@@ -1,38 +1,42 @@
-/** Readers' own cells use a chapter's names, and their edits are merged by cell id, so both stay as in release 0.6.0. */
-import { describe, expect, test } from "vitest";
+/** Readers' own cells use a chapter's names. After an update, each such cell is still there, and still finds them. */
+import { expect, test } from "vitest";
 import { courseRoot } from "../../../app/course/paths";
 import { releasedCode } from "../../../app/course/released-chapters";
 import { namesDeclaredIn, namesNeededBy } from "../../../app/notebook/conflicts";
+import type { Cell, Notebook } from "../../../app/notebook/notebook";
 import { readNotebooks, readRecords } from "../../../app/release/files";
+import { sideOf } from "../../../app/work/disk/update/merge-file";
+import { mergeChapterUpdate, serialiseNotebook } from "../../../app/work/merge-chapter";
 
 const records = readRecords(courseRoot());
-const release = records.releases.find(({ version }) => version === "0.6.0")!;
+const release = records.releases.find(({ version }) => version === "0.7.0")!;
 const notebooks = readNotebooks(courseRoot());
 
-describe.each(Object.keys(release.chapters))("%s", (chapter) => {
-  const { cells } = notebooks.get(chapter)!;
-  const releasedCells = releasedCode(records, release, chapter)!.cells;
+const asSide = (notebook: Notebook) => sideOf(Buffer.from(serialiseNotebook(notebook)));
 
-  test("keeps the id of every cell", () => {
-    const releasedIds = release.chapters[chapter]!.anchors.match(/(?<=(?:^| )cell-)\S+/g)!;
-    expect(releasedIds.filter((id) => !cells.some((cell) => cell.id === id))).toEqual([]);
+/** The names that a cell needs and that no cell above it declares, such as `Math`. */
+function undeclaredIn(cells: readonly Cell[]): readonly string[] {
+  const declared = new Set<string>();
+  return cells.flatMap((cell) => {
+    for (const name of namesDeclaredIn(cell)) declared.add(name);
+    return namesNeededBy(cell).filter((name) => !declared.has(name));
   });
+}
 
-  test("still declares, by the end of each cell, the names that this cell declared or used", () => {
-    const releasedNames = new Set<string>();
-    const namesByCell = new Map<string, readonly string[]>();
-    for (const cell of releasedCells) {
-      const own = namesDeclaredIn(cell);
-      namesByCell.set(cell.id, [...own, ...namesNeededBy(cell).filter((name) => releasedNames.has(name))]);
-      for (const name of own) releasedNames.add(name);
-    }
-    const declared = new Set<string>();
-    const missing = cells.flatMap((cell) => {
-      for (const name of namesDeclaredIn(cell)) declared.add(name);
-      return (namesByCell.get(cell.id) ?? [])
-        .filter((name) => !declared.has(name))
-        .map((name) => `${cell.id}: ${name}`);
-    });
-    expect(missing).toEqual([]);
-  });
+test.each(Object.keys(release.chapters))("%s, with a reader's cell below each of its cells", (chapter) => {
+  const released = releasedCode(records, release, chapter)!;
+  const current = notebooks.get(chapter)!;
+  const added = released.cells.map((cell, index) => ({
+    ...cell,
+    id: `mine-${index}`,
+    metadata: {},
+    source: `void [${namesDeclaredIn(cell).join()}]; // below ${cell.id}`,
+  }));
+  const mine = { ...released, cells: released.cells.flatMap((cell, index) => [cell, added[index]!]) };
+  const { cells } = mergeChapterUpdate(asSide(released).digests, asSide(mine), asSide(current))!.notebook;
+
+  const sources = new Set(cells.map(({ source }) => source));
+  expect(added.map(({ source }) => source).filter((source) => !sources.has(source))).toEqual([]);
+  const globals = new Set([...undeclaredIn(released.cells), ...undeclaredIn(current.cells)]);
+  expect(undeclaredIn(cells).filter((name) => !globals.has(name))).toEqual([]);
 });

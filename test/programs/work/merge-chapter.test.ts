@@ -4,6 +4,8 @@ import { chapterDigestsOf, parseChapter } from "../../../app/work/disk/chapter-f
 import { mergeChapter } from "../../../app/work/disk/update/merge-file";
 import { formatUpdateNotice } from "../../../app/work/merge-chapter";
 
+const heading = expect.stringMatching(/^## Your cells from the earlier version/);
+
 type Sources = Record<string, string>;
 function chapter(sources: Sources): Buffer {
   const cells = Object.entries(sources).map(([id, source]) => ({
@@ -93,7 +95,14 @@ test.each([
 ])("the notice of an update with %i conflicts", (conflicts, backup, end) => {
   expect(
     formatUpdateNotice(
-      { notebook: parseChapter(chapter({})), conflicts, remarks: ["A remark."], stranded: 0, warning: null },
+      {
+        notebook: parseChapter(chapter({})),
+        conflicts,
+        remarks: ["A remark."],
+        carried: [],
+        stranded: 0,
+        warning: null,
+      },
       backup,
     ),
   ).toBe(
@@ -124,18 +133,43 @@ test.each<[string, Sources, boolean, RegExp]>([
   const base = { a: "const x = 1;", b: "const y = x;" };
   const added = { mine: "const z = y;", more: "z;" };
   expect(merge(base, { ...base, ...added }, theirs)).toEqual({
-    sources: Object.values({ ...theirs, ...(doStay && added) }),
+    sources: [...Object.values(theirs), ...(doStay ? [] : [heading, base.a, base.b]), ...Object.values(added)],
     said: expect.stringMatching(said),
   });
 });
 
-test("an edited cell that needs a removed name becomes the course's, and a working edit stays", () => {
+test("an edited cell that needs a removed name moves to the end, and a working edit stays", () => {
   const base = { a: "const A = 1;", b: "A + 50;", c: "1;" };
   const theirs = { a: "const shop = 1;", b: "shop + 50;", c: "1;" };
-  expect(merge(base, { ...base, b: "A + 80;", c: "2;" }, theirs).sources).toEqual([theirs.a, theirs.b, "2;"]);
+  expect(merge(base, { ...base, b: "A + 80;", c: "2;" }, theirs).sources).toEqual([
+    theirs.a,
+    theirs.b,
+    "2;",
+    heading,
+    base.a,
+    "A + 80;",
+  ]);
 });
 
 test("a deleted cell comes back if a new cell needs it", () => {
   const base = { a: "const x = 1;", b: "2;" };
-  expect(merge(base, { b: "2;" }, { ...base, c: "x;" }).sources).toEqual([base.a, "2;", "x;"]);
+  expect(merge(base, { b: "2;" }, { ...base, c: "x;" })).toEqual({
+    sources: [base.a, "2;", "x;"],
+    said: expect.stringMatching(/^The new code needs what you had deleted/),
+  });
+});
+
+test("a carried cell gets the cells that changed its input, and an import without the rest of its cell", () => {
+  const base = { a: 'import { show } from "distlab";\nshow(1);', b: "const list = [];", c: "list.push(1);", d: "2;" };
+  const { sources } = merge(base, { ...base, mine: "show(list);" }, { d: "2;" });
+  expect(sources).toEqual(["2;", heading, expect.stringMatching(/^import .*show.*$/), base.b, base.c, "show(list);"]);
+});
+
+test("carried cells stay as they are in a repeated update and in the next one", () => {
+  const [base, newer, newest] = [chapter({ a: "const x = 1;" }), chapter({ a: "const y = 1;" }), chapter({ a: "3;" })];
+  const { content } = mergeChapter(chapterDigestsOf(base), chapter({ a: "const x = 1;", mine: "x;" }), newer);
+  const after = (from: Buffer, to: Buffer): string[] =>
+    parseChapter(mergeChapter(chapterDigestsOf(from), content, to).content).cells.map(({ source }) => source);
+  expect(after(base, newer)).toEqual(["const y = 1;", heading, "const x = 1;", "x;"]);
+  expect(after(newer, newest)).toEqual(["3;", heading, "const x = 1;", "x;"]);
 });

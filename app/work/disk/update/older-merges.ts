@@ -5,12 +5,16 @@ import { lostNames } from "../../stranded-cells";
 import { isChapterAt, parseChapter } from "../chapter-file";
 import { listFilesBelow, readIfPresent } from "../files";
 
+/** By a notebook's path, the path of its newest backup. */
+export async function newestBackupsIn(course: string): Promise<ReadonlyMap<string, string>> {
+  const backups = await listFilesBelow(course, ".distlab/kept/notebooks");
+  return new Map(backups.map((backup) => [originalPathOf(backup), backup]));
+}
+
 /** Compares each chapter, and the page's copy of it, with its newest backup. Writes nothing. */
 export async function describeOlderMerges(course: string): Promise<readonly string[]> {
-  const backups = await listFilesBelow(course, ".distlab/kept/notebooks");
-  const newestBackups = new Map(backups.map((backup) => [originalPathOf(backup), backup]));
   const lines: string[] = [];
-  for (const [chapter, backup] of newestBackups) {
+  for (const [chapter, backup] of await newestBackupsIn(course)) {
     const cellsAt = async (path: string) => {
       const file = await readIfPresent(join(course, path));
       return file !== null && isChapterAt(chapter, file) ? parseChapter(file).cells : [];

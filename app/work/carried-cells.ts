@@ -1,0 +1,61 @@
+/** The last section of an updated chapter, in which a reader's stranded cells run on the old code that they need. */
+import { emptyKernelValues, planOf } from "../notebook/dependencies/analysis";
+import { courseMetadataOf } from "../notebook/json";
+import { uniqueCellId, type Cell } from "../notebook/notebook";
+
+export const carriedTitle = "Your cells from the earlier version";
+
+/** A notebook allows 64 characters, and an id may still get a number. */
+const maxIdLength = 60;
+
+const introduction =
+  `## ${carriedTitle}\n\n` +
+  "These cells of yours do not fit the chapter's new code, so here they are with the earlier cells that they need. " +
+  "Nothing above depends on this section, and you can delete it.";
+
+const newCell = (id: string, kind: Cell["kind"], source: string): Cell => ({
+  id,
+  kind,
+  source,
+  metadata: {},
+  outputs: [],
+  executionCount: null,
+});
+
+/** Of the course's marks, only a fold still applies, and only to a cell that is carried for another's sake. */
+function withoutMarks(cell: Cell, isStranded: boolean): Cell {
+  const { distlab: _marks, jupyter, ...metadata } = cell.metadata;
+  const { fold } = courseMetadataOf(cell);
+  if (isStranded || fold === undefined) return { ...cell, metadata };
+  return { ...cell, metadata: { ...metadata, ...(jupyter !== undefined && { jupyter }), distlab: { fold } } };
+}
+
+/**
+ * The section needs no cell outside it, so a later update cannot strand it. It is empty without stranded cells.
+ * @param earlier the reader's chapter before the update
+ * @param chapter the cells that the section will follow
+ */
+export function carriedSection(
+  strandedIds: readonly string[],
+  earlier: readonly Cell[],
+  chapter: readonly Cell[],
+): readonly Cell[] {
+  if (strandedIds.length === 0) return [];
+  const code = earlier
+    .filter(({ kind }) => kind === "code")
+    .map((cell) => ({ ...cell, needs: [courseMetadataOf(cell)["needs"] ?? []].flat().map(String) }));
+  const plan = planOf(code, emptyKernelValues, strandedIds);
+  const cells = [
+    newCell("version", "markdown", introduction),
+    ...(plan.imports === "" ? [] : [newCell("imports", "code", plan.imports)]),
+    ...earlier
+      .filter(({ id }) => plan.cells.includes(id) || strandedIds.includes(id))
+      .map((cell) => withoutMarks(cell, strandedIds.includes(cell.id))),
+  ];
+  const usedIds = new Set(chapter.map(({ id }) => id));
+  return cells.map((cell) => {
+    const id = uniqueCellId(`earlier-${cell.id}`.slice(0, maxIdLength), usedIds);
+    usedIds.add(id);
+    return { ...cell, id };
+  });
+}

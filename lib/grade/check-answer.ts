@@ -225,10 +225,10 @@ export async function checkAnswer(
 }
 
 /** Adds the ladder, and leaves out the closing remark unless all stages were checked. */
-function withLabFields(result: ExerciseResult, whole: Outline, { ladder }: JudgeReport): ExerciseResult {
+function withLabFields(result: ExerciseResult, whole: Outline, { ladder, ladderProblem }: JudgeReport): ExerciseResult {
   const { difference: _difference, ...withoutRemark } = result;
   const isWhole = result.stages?.length === whole.stages?.length;
-  return { ...(isWhole ? result : withoutRemark), ...(ladder && { ladder }) };
+  return { ...(isWhole ? result : withoutRemark), ...(ladder && { ladder }), ...(ladderProblem && { ladderProblem }) };
 }
 
 const textOf = ({ source }: AnswerToCheck): string =>

@@ -20,6 +20,8 @@ export interface LabEvidence {
 
 /** The few steps of a failing run that concern the broken rule. */
 export interface Storyboard {
+  /** The `step` of the frame to look at first, if the lab names one. */
+  readonly opening?: number;
   /** The item that the failure is about, for example `position 2` of a log. Empty if no single item is involved. */
   readonly subject: string;
   /** The name of the learner's file. It is set when the grader adds line numbers to the actions. */

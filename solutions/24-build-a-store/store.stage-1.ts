@@ -15,12 +15,14 @@ type Saved = Machine;
 type State = { machine: Machine };
 
 type Message = StoreRequest | StoreReply;
-type Effects = Out<Message, never, Saved>;
+/** The names of your timers. */
+type Timer = string;
+type Effects = Out<Message, Timer, Saved>;
 
-export function server(_config: StoreConfig): Protocol<State, Message, never, Saved> {
+export function server(_config: StoreConfig): Protocol<State, Message, Timer, Saved> {
   return {
     name: "store",
-    start: (_self, saved) => ({ machine: copyOf(saved ?? { data: {}, clients: {} }) }),
+    start: (_self, saved, _out) => ({ machine: copyOf(saved ?? { data: {}, clients: {} }) }),
     onMessage(state, message, _from, out) {
       if (message.kind === "Request") onRequest(state, message.command, out);
     },

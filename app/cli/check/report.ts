@@ -44,6 +44,8 @@ function suggestions(result: grading.ExerciseResult, full: boolean): readonly Su
   if (result.caseCode !== undefined && !stages) list.push({ label: "This case as a program:", command: `debug ${id}` });
   if (ladder?.current !== undefined) list.push({ label: "More help:", command: `hint ${id} --step ${ladder.current}` });
   else if (!result.passed) list.push({ label: "More help:", command: `hint ${id}` });
+  if (ladder?.furthest !== undefined)
+    list.push({ label: "The step that you had reached:", command: `hint ${id} --step ${ladder.furthest}` });
   return list;
 }
 

@@ -6,7 +6,7 @@ import type { Signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { playerMimeType, readModel } from "../../../lib/draw/player/model";
-import type { StoryFrame } from "../../../lib/labs/evidence";
+import type { Storyboard, StoryFrame } from "../../../lib/labs/evidence";
 import { InlineMarkdown } from "../output/inline-markdown";
 import { PlayerOutput } from "../player/output";
 import type { ExerciseSession } from "../state/exercises/exercise-session";
@@ -113,6 +113,12 @@ export function StageFailure(properties: FailureProperties): JSX.Element {
   );
 }
 
+/** An error or a violation happens in the last step. A stall opens on its last progress, or else on what repeats. */
+function openingFrameOf({ frames, ending, opening }: Storyboard): StoryFrame | undefined {
+  const named = frames.find(({ step }) => step === (opening ?? ending?.lastProgress));
+  return named ?? ending?.repeats.find(({ rank = 0 }) => rank === 0) ?? frames.at(-1);
+}
+
 /** The failure's message, and the run that shows it, as a storyboard or in full. */
 function Evidence({ session, selectedStep, check, source }: FailureProperties): JSX.Element {
   // `stepped` records the lines that ran in each step. Its `opening` is the index of the most suspect step.
@@ -122,7 +128,7 @@ function Evidence({ session, selectedStep, check, source }: FailureProperties): 
   const frames = [...(storyboard?.frames ?? []), ...(storyboard?.ending?.repeats ?? [])];
   const hasStoryboard = storyboard !== undefined && (frames.length > 0 || storyboard.ending !== undefined);
   const [showsWholeRun, setShowsWholeRun] = useState(!hasStoryboard);
-  const [selectedFrame, setSelectedFrame] = useState(frames[0]);
+  const [selectedFrame, setSelectedFrame] = useState(storyboard && openingFrameOf(storyboard));
   const selectEvent = (
     event: number,
     frame = frames.find((candidate) => candidate.event === event),
@@ -133,9 +139,7 @@ function Evidence({ session, selectedStep, check, source }: FailureProperties): 
   };
   const selectFrame = (frame: StoryFrame, line?: number): void => selectEvent(frame.event, frame, line);
   useEffect(() => {
-    // An error or a violation happens in the last step. A stall has no such step.
-    const initialFrame = storyboard?.ending ? frames[0] : frames.at(-1);
-    if (initialFrame !== undefined) selectFrame(initialFrame);
+    if (selectedFrame !== undefined) selectFrame(selectedFrame);
     return () => void (selectedStep.value = null);
   }, []);
   const toggleWholeRun = ({ currentTarget }: Event): void => {
@@ -149,6 +153,11 @@ function Evidence({ session, selectedStep, check, source }: FailureProperties): 
         <MessageWithLineLinks text={check.message} selectedStep={selectedStep} />
       </p>
       {note === undefined ? null : <p class="soft">{note}</p>}
+      {hint === undefined ? null : (
+        <p class="hints">
+          <b>Hint:</b> <InlineMarkdown text={hint} />
+        </p>
+      )}
       {showsWholeRun ? null : (
         <StoryboardTable story={storyboard!} selectedFrame={selectedFrame} onChoose={selectFrame} />
       )}
@@ -168,11 +177,6 @@ function Evidence({ session, selectedStep, check, source }: FailureProperties): 
           </button>
         ) : null}
       </div>
-      {hint === undefined ? null : (
-        <p class="hints">
-          <b>Hint:</b> <InlineMarkdown text={hint} />
-        </p>
-      )}
     </>
   );
 }

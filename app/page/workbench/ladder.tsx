@@ -1,9 +1,10 @@
 /** A lab's steps in the workbench: a row with all their ticks, and one step with its goal, hints and code. */
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Ladder } from "../../../lib/grade/result";
-import { stepSigns } from "../../../lib/grade/stages";
+import type { ExerciseResult, Ladder } from "../../../lib/grade/result";
+import { stepSigns, topStepOf } from "../../../lib/grade/stages";
 import { chapterNumberOf, showSolution, type ExerciseState } from "../client/course";
+import { isSite } from "../client/site/site";
 import { reasonOf } from "../model/errors";
 import { InlineMarkdown } from "../output/inline-markdown";
 import type { ExerciseSession } from "../state/exercises/exercise-session";
@@ -114,31 +115,96 @@ interface TaskProperties {
   readonly hasRun: boolean;
 }
 
-export function StepTask({ session, step, ladder, hasRun }: TaskProperties): JSX.Element {
-  const { number, goal, hints, rule, hasCode } = step;
-  const state = stateOf(step, ladder);
+/** A step's rule, hints and code. */
+function StepHelp({
+  session,
+  step,
+  label,
+}: Pick<TaskProperties, "session" | "step"> & { label?: string }): JSX.Element {
+  const { number, hints, rule, hasCode } = step;
   return (
-    <section class="step-task" aria-label={`Step ${number}`}>
-      <h2>{`Step ${number}: ${goal}`}</h2>
-      <div class="step-help">
-        {rule && (
-          <Prose
-            source={`[The rule in chapter ${chapterNumberOf(rule.chapter)}](<${rule.chapter}.ipynb#${encodeURIComponent(rule.section)}>)`}
-            cellId={`${session.cellId}-rule`}
-            folder={session.chapter.folder}
-          />
-        )}
-        {hints.map((hint, index) => (
-          <details key={hint}>
-            <summary>{`Hint ${index + 1}`}</summary>
-            <p>
-              <InlineMarkdown text={hint} />
-            </p>
-          </details>
-        ))}
-        {hasCode ? <StepCode session={session} step={step} /> : null}
-      </div>
+    <div class="step-help">
+      {label && <b title={step.goal}>{label}</b>}
+      {rule && (
+        <Prose
+          source={`[The rule in chapter ${chapterNumberOf(rule.chapter)}](<${rule.chapter}.ipynb#${encodeURIComponent(rule.section)}>)`}
+          cellId={`${session.cellId}-rule-${number}`}
+          folder={session.chapter.folder}
+        />
+      )}
+      {hints.map((hint, index) => (
+        <details key={hint}>
+          <summary>{`Hint ${index + 1}`}</summary>
+          <p>
+            <InlineMarkdown text={hint} />
+          </p>
+        </details>
+      ))}
+      {hasCode ? <StepCode session={session} step={step} /> : null}
+    </div>
+  );
+}
+
+export function StepTask({ session, step, ladder, hasRun }: TaskProperties): JSX.Element {
+  const state = stateOf(step, ladder);
+  const furthest = session.grading.state.value?.steps?.find(({ number }) => number === ladder?.furthest);
+  return (
+    <section class="step-task" aria-label={`Step ${step.number}`}>
+      <h2>{`Step ${step.number}: ${step.goal}`}</h2>
+      <StepHelp session={session} step={step} />
+      {furthest && step.number === ladder?.current ? (
+        <StepHelp session={session} step={furthest} label={`For step ${furthest.number}:`} />
+      ) : null}
       {state && !hasRun ? <p class="soft">{textsWithoutRun[state]}</p> : null}
     </section>
   );
 }
+
+export function CheckForPoints({ session }: { session: ExerciseSession }): JSX.Element {
+  return (
+    <button
+      type="button"
+      class="small"
+      disabled={session.grading.phase.value.kind === "checking"}
+      onClick={() => void session.check(true, true)}
+    >
+      Check for the points
+    </button>
+  );
+}
+
+interface EndingProperties {
+  readonly session: ExerciseSession;
+  readonly result: ExerciseResult;
+  readonly isOpen: boolean;
+}
+
+/** What the last tick earns: the points of the steps' stages, and then the commands to try. */
+export function LadderEnding({ session, result, isOpen }: EndingProperties): JSX.Element | null {
+  const top = topStepOf(result);
+  if (top === undefined) return null;
+  return (
+    <details class="ladder-ending" open={isOpen}>
+      <summary>{`✓ All ${top.number} steps pass`}</summary>
+      {result.isQuick && session.grading.state.value!.best < result.score ? (
+        <p>
+          {`The thorough check tries more runs, and awards up to ${result.score} points for stages 1 to ${top.stage}. `}
+          <CheckForPoints session={session} />
+        </p>
+      ) : (
+        <p>{`You have earned the ${result.score} points of stages 1 to ${top.stage}.`}</p>
+      )}
+      <p>
+        <InlineMarkdown text={top.ending!} />
+      </p>
+      {isSite ? (
+        <p class="soft">
+          <InlineMarkdown text={needsOnSite} />
+        </p>
+      ) : null}
+    </details>
+  );
+}
+
+const needsOnSite =
+  "These commands need a terminal, Node.js and a copy of the course on your computer. To take your answer there, choose “Save as a file” on the home page, and run `npx distlab import distlab-work.json`.";

@@ -3,6 +3,7 @@
  * row (frame) has a step's actions, links to the learner's lines, and state such as the nodes' logs, drawn as boxes.
  */
 import type { JSX } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import type { Storyboard, StoryBox, StoryCell, StoryColumn, StoryFrame } from "../../../lib/labs/evidence";
 import { isFailureAction } from "./step";
 
@@ -145,7 +146,7 @@ function onKeyDown(event: KeyboardEvent): void {
 }
 
 /** The table. A run that is stuck has an `ending`: its last progress, the steps that repeat, and the final states. */
-export function StoryboardTable(properties: Properties): JSX.Element {
+function Table(properties: Properties): JSX.Element {
   const { subject, columns, frames, ending } = properties.story;
   const renderRows = (rowFrames: readonly StoryFrame[]): JSX.Element[] =>
     rowFrames.flatMap((frame, index) => [
@@ -159,7 +160,11 @@ export function StoryboardTable(properties: Properties): JSX.Element {
   );
   const hasCommitted = frames.some(({ cells }) => cells.some(({ boxes }) => boxes.some((box) => box?.isCommitted)));
   return (
-    <table class="storyboard" aria-label="Storyboard" onKeyDown={onKeyDown}>
+    <table
+      class={properties.story.isInWords ? "storyboard is-in-words" : "storyboard"}
+      aria-label="Storyboard"
+      onKeyDown={onKeyDown}
+    >
       <thead>
         <tr>
           <th>step</th>
@@ -201,5 +206,35 @@ export function StoryboardTable(properties: Properties): JSX.Element {
         <tfoot>{noteRow(<span class="soft">A filled box is committed. A blue outline marks a change.</span>)}</tfoot>
       ) : null}
     </table>
+  );
+}
+
+/** The height that the table leaves to the line below it, and its own least height. */
+const heightsPx = { foot: 36, min: 240 };
+
+/** The table scrolls by itself in the rest of the pane, so the failure and its hint stay in view with the selected row. */
+export function StoryboardTable(properties: Properties): JSX.Element {
+  const element = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const box = element.current!;
+    const fit = (): void => {
+      const restPx = (box.offsetParent?.clientHeight ?? 0) - box.offsetTop - heightsPx.foot;
+      box.style.maxHeight = box.offsetParent ? `${Math.max(heightsPx.min, restPx)}px` : "";
+      const row = box.querySelector<HTMLElement>(".is-chosen");
+      if (row) box.scrollTop = row.offsetTop - Math.max(0, box.clientHeight - row.offsetHeight) * 0.7;
+    };
+    fit();
+    // The text above may be laid out a moment later.
+    const frame = requestAnimationFrame(fit);
+    addEventListener("resize", fit);
+    return () => {
+      cancelAnimationFrame(frame);
+      removeEventListener("resize", fit);
+    };
+  }, []);
+  return (
+    <div class="story-rows" ref={element}>
+      <Table {...properties} />
+    </div>
   );
 }

@@ -113,8 +113,10 @@ function playSteps(
       return checks.flatMap((check) => withStepBudget(answer, () => check.playSteps?.(answer) ?? []));
     });
     report({ kind: "steps", verdicts });
-  } catch {
-    // The result then has no steps. If the answer does not load, the judge that gives the verdict says why.
+  } catch (error) {
+    if (error instanceof TakesTooLong) report({ kind: "unfinished", what: `their runs ${error.message}` });
+    else
+      report({ kind: "problem", problem: error instanceof Error ? error.message : "their runs ended with an error" });
   }
 }
 

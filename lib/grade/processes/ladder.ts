@@ -17,8 +17,13 @@ export async function judgeWithLadder(
   resultsOf: (report: JudgeReport) => readonly CheckResult[],
 ): Promise<JudgeReport> {
   const { signal } = options;
+  if (stepsOf(exercise.stages).length === 0) return judgeLab(start, exercise, options, resultsOf);
   const steps = await playSteps(start, exercise, signal);
-  if (steps === undefined) return judgeLab(start, exercise, options, resultsOf);
+  if (typeof steps === "string") {
+    const verdict = await judgeLab(start, exercise, options, resultsOf);
+    // If the answer does not load, or the check was stopped, the verdict says so already.
+    return verdict.problems.length > 0 ? verdict : { ...verdict, ladderProblem: steps };
+  }
 
   const failedSteps = steps.filter(({ state }) => state === "failed");
   const stepSeeds: { [stage: number]: number } = {};
@@ -38,16 +43,15 @@ export async function judgeWithLadder(
   return withLadder(failure?.passed === false ? { steps, current: current.number, failure } : { steps });
 }
 
-/** Undefined if the lab has no steps, or if they were not played to the end. */
+/** The steps' verdicts, or the reason why they were not played to the end. */
 async function playSteps(
   start: StartJudge,
   { stages }: Outline,
   signal: AbortSignal | undefined,
-): Promise<readonly StepResult[] | undefined> {
+): Promise<readonly StepResult[] | string> {
   const steps = stepsOf(stages);
-  if (steps.length === 0) return undefined;
-  const { stepVerdicts } = await start({ onlySteps: true }, { signal });
-  if (stepVerdicts?.length !== steps.length) return undefined;
+  const { stepVerdicts, problems, unfinished } = await start({ onlySteps: true }, { signal });
+  if (stepVerdicts?.length !== steps.length) return unfinished[0] ?? problems[0] ?? "their runs gave no verdict";
   return steps.map(({ hints: _hints, ...step }, index) => ({ ...step, ...stepVerdicts[index]! }));
 }
 

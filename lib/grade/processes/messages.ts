@@ -126,6 +126,7 @@ export interface JudgeReport {
   /** The answer to `onlySteps`. */
   stepVerdicts?: readonly StepVerdict[];
   ladder?: Ladder;
+  ladderProblem?: string;
 }
 
 export const emptyJudgeReport = (): JudgeReport => ({ results: [], problems: [], printed: [], unfinished: [] });

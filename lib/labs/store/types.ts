@@ -34,8 +34,8 @@ export type StoreView = {
   /** The committed commands from position `compacted + 1` up to the first gap. A no-op is null. */
   readonly committed: readonly (StoreCommand | null)[];
   /**
-   * The entries after `committed`, with null for a gap. No rule reads them: they are only drawn in a failure's
-   * storyboard.
+   * The entries after `committed`, with null for a gap. They affect no points: storyboards draw them, and the lab's
+   * steps count their copies.
    */
   readonly uncommitted?: readonly ({ readonly epoch: number; readonly command: StoreCommand | null } | null)[];
 };

@@ -171,7 +171,7 @@ export const timeText = (ms: number): string =>
  * if that is a word, and otherwise by its request.
  */
 function nameOf({ message, sentIn }: RunStep): string {
-  if (kindOf(message) !== "ok") return kindOf(message).slice(0, 40);
+  if (kindOf(message) !== "ok") return kindOf(message).slice(0, 40) + flagsOf(message, [false]);
   const { id, result } = fieldsOf(message);
   if (typeof result === "string") return JSON.stringify(truncate(result, 30));
   const request = sentIn?.message ?? null;
@@ -307,11 +307,18 @@ function saveActionOf(disk: Data, saved: Data): StoryAction {
   return { kind: "save", text: `${text}, which erases ${truncate(erases.join(", "), 60)} from the disk`, erases };
 }
 
-/** With a width of 0, only a message's kind is given. Every reply to a call has the kind `ok`, so its result is. */
+/** A message's first boolean fields, which tell a refusal from a grant of the same kind: ` (ok=false)`. */
+function flagsOf(message: Data, values: readonly Data[] = [true, false]): string {
+  const flags = Object.entries(fieldsOf(message)).filter(([, value]) => values.includes(value));
+  const texts = flags.slice(0, 2).map(([field, value]) => `${truncate(field, 20)}=${value as boolean}`);
+  return texts.length === 0 ? "" : ` (${texts.join(", ")})`;
+}
+
+/** With a width of 0, only kind and flags are given. Every reply to a call has the kind `ok`, so its result is. */
 function sendText(message: Data, width: number): string {
   const { kind, result = null } = fieldsOf(message);
   if (kind === "ok") return `replies ${briefData(result, Math.max(32, width))}`;
-  return `sends ${width === 0 ? kindOf(message).slice(0, 40) : briefMessage(message, width)}`;
+  return `sends ${width === 0 ? kindOf(message).slice(0, 40) + flagsOf(message) : briefMessage(message, width)}`;
 }
 
 function crashActionOf(effects: readonly Effect[], effectsKept: number, event: number): StoryAction {

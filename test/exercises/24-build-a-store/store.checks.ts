@@ -74,6 +74,11 @@ const hintsByRule: Hints = {
     "Find the timer that began the new election. Which message should have set it again in time?",
   "one command per position":
     "Find the step in which the position was first committed. Which servers had that entry then, and did they keep it? Where does the other entry come from?",
+  "a majority has each committed entry":
+    "List the followers that the leader counted. Which position did each of them acknowledge, in which term, and does it still have that entry?",
+  "a follower keeps its leader's entries":
+    "When was the last message sent? Which line removes entries, although none of them conflicts with that message?",
+  "an earlier epoch does not depose a leader": "Compare the term in the last message with the term of its receiver.",
   "what is committed stays committed":
     "Look at the server's last step. Which line shortens its log, or lowers its commit index? If it obeys a leader that lacks the entry, who voted for that leader?",
   "what is saved fits on the disk":
@@ -107,7 +112,7 @@ const oneServerSteps: Steps = [
     trials: stepTrials.saveData,
     rule: { chapter: "05-two-generals", section: "A number for every request" },
     hints: [
-      "After a crash, `start` gets the value of the last `out.save`, or `null`. Each save replaces the whole disk, so it must hold everything that you still need.",
+      "In `start(self, saved, out)`, `saved` is the value of the last `out.save`, or `null`. Each save replaces the whole disk, so it must hold everything that you still need.",
       "Save the data and the clients' table in one `out.save`, before you send the reply. In `start`, go on from a copy of what was saved.",
     ],
   },
@@ -177,7 +182,7 @@ const replicationSteps: Steps = [
     rule: { chapter: "15-raft-log", section: "One write" },
     hints: [
       "Add a log of entries `{ term, command }`, and a commit index. For now, the leader commits each entry as soon as it has appended it. `view` lists the commands up to the commit index in `committed`.",
-      "Write one function that raises the commit index and applies each new entry, with the clients' table. Go on saving the data there, before the leader replies. Put reads into the log too, and list the remaining entries in `uncommitted`, so that storyboards draw them.",
+      "Write one function that raises the commit index and applies each new entry, with the clients' table. Go on saving the data there, before the leader replies. Put reads into the log too, and list the remaining entries in `uncommitted` as `{ epoch: term, command }`, so that the steps can count and draw them.",
     ],
   },
   {
@@ -197,6 +202,7 @@ const replicationSteps: Steps = [
     hints: [
       "A follower answers each append with the position up to which its log now matches. The leader keeps the highest such position for each follower; at its election, it knows of none.",
       "Commit a position once more than half of the servers have it, including the leader. Count after each answer, and also after appending, since a server that is alone gets no answers. Every server applies what is committed, because it may be the next leader.",
+      "An answer can be late, so count the position that it names, and only if it is from your current term. A retry can now arrive before its command is committed, and enter the log twice: consult the clients' table when you apply an entry.",
     ],
   },
   {
@@ -205,7 +211,7 @@ const replicationSteps: Steps = [
     rule: { chapter: "15-raft-log", section: "How logs are repaired" },
     hints: [
       "Two entries at the same position conflict if their terms differ. A follower cuts its log at the first conflict, and only there. `appendEntries` from chapter 15 does this.",
-      "If you send only a part of the log, add the position and term of the entry before it. A follower that lacks this entry refuses, and the leader tries again further back. A follower confirms and commits no further than the message's last entry.",
+      "Keep the next position to send for each follower. Send only entries from there on, with the position and term of the entry before them. A follower that lacks this entry refuses, and the leader tries again further back. A follower confirms and commits no further than the message's last entry.",
       "Going back one entry per heartbeat is too slow for a follower that is far behind. Let a refusal carry the length of the follower's log, and go back at least that far.",
     ],
   },
@@ -237,7 +243,7 @@ const restartSteps: Steps = [
     rule: { chapter: "15-raft-log", section: "Summary" },
     hints: [
       "The leader counts its own copy of an entry, and each copy that a follower has acknowledged. Which of these copies are still there after a crash?",
-      "Write one function that saves the term and the log. Call it whenever either changes, before you send or commit, and restore both in `start`. You no longer need to save the data: it is rebuilt as the log is committed again.",
+      "Write one function that saves the term and the log. Call it whenever either changes, even if one entry only replaces another, before you send or commit, and restore both in `start`. You no longer need to save the data: it is rebuilt as the log is committed again.",
     ],
   },
   {
@@ -248,6 +254,8 @@ const restartSteps: Steps = [
       "Look at the voter's last save before its crash. Each `out.save` replaces the whole disk.",
       "Save the term, the vote and the log together, before you send a vote or ask for one. Restore all three in `start`.",
     ],
+    ending:
+      "Run your store as three real processes: `npx distlab cluster exercises/24-build-a-store/store.ts`. Then type `put drink tea`, `crash leader`, `get drink` and `check`.",
   },
 ];
 

@@ -3,32 +3,16 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { grading, judgeStore, storeLab } from "distlab";
+import { grading, judgeStore } from "distlab";
 import { openLearnersWork } from "../../../app/work/disk/grader";
-import { judgeStage, judgeSteps, replayFailure } from "../../../lib/labs/judge/stage";
-import { systemOf } from "../../../lib/labs/store/system";
+import type { StartJudge } from "../../../lib/grade/processes/lab-schedule";
+import { judgeWithLadder } from "../../../lib/grade/processes/ladder";
+import { emptyJudgeReport } from "../../../lib/grade/processes/messages";
+import { judgeStage, replayFailure } from "../../../lib/labs/judge/stage";
 import { schemaFaults } from "../class/formats/schemas";
+import { numbersOf, plans, serversOf, stages, steps, verdictsOf } from "./store-steps";
 import { id, programOf, root, solutionText, storeFrom } from "./stores";
 
-const { stages } = grading.loadExercise(root, id);
-const steps = grading.stepsOf(stages);
-const plans = storeLab.stages.map((plan, index) => ({
-  ...plan,
-  stepTrials: Object.values(storeLab.stepTrials).filter((_, step) => steps[step]!.stage === index + 1),
-}));
-
-function serversOf(source: string) {
-  const store = storeFrom(source);
-  return storeLab.prepare((config) => systemOf(store, config));
-}
-
-function verdictsOf(source: string) {
-  const servers = serversOf(source);
-  return plans.flatMap((plan) => judgeSteps(plan, servers));
-}
-
-const numbersOf = (state: string, verdicts: readonly { state: string }[]): number[] =>
-  verdicts.flatMap((verdict, index) => (verdict.state === state ? [index + 1] : []));
 const upTo = (last: number): number[] => Array.from({ length: last }, (_, index) => index + 1);
 
 describe("the program after a step", () => {
@@ -49,7 +33,7 @@ describe("the program after a step", () => {
   });
 });
 
-test.each(["multi-paxos", "viewstamped"])("%s fails no step", (name) => {
+test.each(["multi-paxos", "viewstamped", "raft-without-no-op"])("%s fails no step", (name) => {
   const verdicts = verdictsOf(readFileSync(join(root, "test/variants", id, `${name}.ts`), "utf8"));
   expect(numbersOf("failed", verdicts)).toEqual([]);
 });
@@ -229,6 +213,21 @@ describe("a check", { tags: "long" }, () => {
     expect(result.ladder!.current).toBe(1);
   });
 
+  test("ends the ladder with the points and the real processes", async () => {
+    const report = grading.explainResult(await check(programOf(16), 4));
+    expect(report).toMatch(/All 16 steps pass. The thorough check[^]*distlab cluster[^]*crash leader/);
+  });
+
+  test("says why the steps could not be played", async () => {
+    const start: StartJudge = ({ onlySteps }) =>
+      Promise.resolve({ ...emptyJudgeReport(), unfinished: onlySteps ? ["their runs took longer than 1 s"] : [] });
+    const { ladderProblem } = await judgeWithLadder(start, grading.loadExercise(root, id), {}, () => []);
+    const { ladder: _ladder, ...result } = await check(programOf(2), 1);
+    expect(grading.explainResult({ ...result, ladderProblem: ladderProblem! })).toContain(
+      "The steps could not be checked: their runs took longer than 1 s.",
+    );
+  });
+
   test("of the first stage alone does not end with the lab's closing remark", async () => {
     const result = await grading.checkFile({ root, id, source: programOf(2), stage: 1, types: false });
     expect(result.passed).toBe(true);
@@ -251,14 +250,14 @@ describe("a lab that was half finished in release 0.6.0", () => {
     return { ...openLearnersWork({ course: root, learner }), answerPath };
   }
 
-  test("keeps its answer, points and hints, and a check stores nothing about steps", { tags: "long" }, async () => {
+  test("keeps its answer, points and hints, and a check stores no ticks", { tags: "long" }, async () => {
     const { answers, attempts } = openSample();
     const before = (await attempts.all())[id]!;
     expect((await attempts.check(id, quick)).ladder!.current).toBe(11);
     expect(await attempts.state(id)).toMatchObject({ best: 10, hints: openedHints });
     expect((await answers.read(id)).content).toBe(readFileSync(join(sample, "answer.txt"), "utf8"));
     const after = (await attempts.all())[id]!;
-    expect(Object.keys(after)).toEqual(Object.keys(before));
+    expect(Object.keys(after)).toEqual([...Object.keys(before), "step"]);
     expect(after.kept).toEqual(before.kept);
     expect(after.last!.result.ladder).toBeUndefined();
   });
@@ -288,6 +287,22 @@ describe("a lab that was half finished in release 0.6.0", () => {
     writeFileSync(answerPath, programOf(1));
     await attempts.check(id, quick);
     expect((await attempts.state(id)).stage!.number).toBe(1);
+  });
+
+  test("names the furthest step opened when an earlier one breaks, until a reset", { tags: "long" }, async () => {
+    const { answers, attempts, answerPath } = openSample();
+    const check = (source: string) => {
+      writeFileSync(answerPath, source);
+      return attempts.check(id, { ...quick, stage: 2 });
+    };
+    const keepsItsVote = programOf(5).replace("state.votedFor = null;", "");
+    expect((await check(programOf(4))).ladder!.furthest).toBeUndefined();
+    const report = grading.explainResult(await check(keepsItsVote));
+    expect(report).toContain("You had reached step 5, and now step 4 fails.");
+    expect(report).toContain("Vote (granted=false)");
+    await answers.reset(id);
+    expect((await attempts.all())[id]!.step).toBeUndefined();
+    expect((await attempts.state(id)).best).toBe(10);
   });
 
   test("gives a step's code only on request, and records that as a look at the solution", async () => {

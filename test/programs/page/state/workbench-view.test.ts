@@ -180,6 +180,7 @@ describe("a failure", () => {
       Broken rule: nothing is lost
       x is lost ( [my-sum.ts:42] , called from [line 53] )
       A note.
+      Hint: Save first.
       step | what happened to position 12 | A's log 11 12 | rows |
       0 | [A starts] | x e1 empty | x e1 |
       3 | [A gets Add from db-1 · 40 ms · 4 times] saves [line 12] [from 21] sends [line 12] [from 23] n 0 → 1 [line 23] 2 more changes | x e1 committed empty leads | y e1 x e1 |
@@ -188,7 +189,6 @@ describe("a failure", () => {
       14 | [A's timer fires] replies [line 40] fails [line 40] [from 45] crashes [line 42] | x e1 committed empty | y e2 empty |
       A filled box is committed. A blue outline marks a change. |
       2 of 31 steps · seed 7201 · shrunk from “a crash” [Open the whole run]
-      Hint: Save first.
       ✓ starts 12/12
       ✗ recovers 0/5
       Why?
@@ -276,7 +276,7 @@ describe("a failure", () => {
     expect([read(".is-chosen th"), read(".whole-run, .replay")]).toEqual(["14 |", ""]);
   });
 
-  test("that is a stall opens at its first step, and says what repeats", async () => {
+  test("that is a stall opens at its last progress, and says what repeats", async () => {
     const stall = (fields: Partial<Storyboard>) => ({
       ...lost,
       evidence: { ...evidence, isShrunk: false, storyboard: { ...storyboard, subject: "", columns: [], ...fields } },
@@ -286,11 +286,12 @@ describe("a failure", () => {
       repeats: [frameOf(29, "A asks", { times: 16 })],
       states: [{ node: "B", text: "is down" }],
     };
-    await openFailure(stall({ frames: [frameOf(3, "A adds")], ending }));
+    await openFailure(stall({ frames: [frameOf(3, "A adds"), frameOf(13, "A saves")], ending }));
     expect(read(".workbench-status b, .storyboard, .story-foot")).toMatchInlineSnapshot(`
-      "Step 3 of the run: A adds
+      "Step 13 of the run: A saves
       step | what happened |
       3 | [A adds] |
+      13 | [A saves] |
       The last progress was in step 13. These steps repeat until the end: |
       29 | [A asks · 16 times] |
       At the end, B is down |

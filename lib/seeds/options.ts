@@ -9,6 +9,7 @@ import type { TableFor } from "../options/table";
 import type { AnyProtocol, Data, NodeId, Property } from "../protocol";
 import type { Run, SimulateOptions } from "../sim";
 import { checkOptions } from "../sim/validate";
+import { declaredBoundsOf } from "./deadlock/declared-bounds";
 import { timingOf } from "./timing";
 import type { Participants } from "./participants";
 
@@ -128,6 +129,10 @@ export function participantsOf(
     ...(time === "as simulated" ? { timing: timingOf({ ...options, network, faults }, nodes) } : {}),
   };
 }
+
+/** A simulation that `toSimulation` made from a synchronous check is shrunk with its times. */
+export const declaredTimeOf = (options: SimulateOptions): CheckSeedsOptions["time"] =>
+  declaredBoundsOf(options, []).time === "synchronous" ? "as simulated" : undefined;
 
 /** The default timing model. Without a system model, shrunk runs must respect the simulation's times. */
 function defaultTimingModelOf(options: SimulateOptions): NonNullable<CheckSeedsOptions["time"]> {

@@ -29,7 +29,7 @@ export function untimed(participants: Participants): Participants {
 
 /** Extra information about a move, from the run in which it was recorded. */
 export interface Hint {
-  /** The observed delay since the move's cause. It is allowed even outside the link's or the timer's range. */
+  /** The observed delay since the move's cause, if a fault took it outside its range. It stays allowed. */
   readonly tookMs?: Millis;
 }
 

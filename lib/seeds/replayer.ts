@@ -39,8 +39,9 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   readonly world: World;
   /** Constraints on the time between moves. Empty without `timing`. */
   readonly bounds: Bound[] = [];
-  /** Constraints from timers that were reset or cancelled, and so cannot have been overdue by then. */
-  private readonly cancelledTimerBounds: Bound[] = [];
+  /** Constraints from what was reset, cancelled or ended by a crash, and so cannot have been overdue by then. */
+  private readonly pastDeadlines: Bound[] = [];
+  private readonly duplicated: SentMessage[] = [];
   private readonly cluster: Cluster<ReplayedNode>;
   private readonly recording: Recording;
   readonly properties: Properties;
@@ -136,6 +137,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     switch (move.kind) {
       case "duplicate":
         sent.copies += 1;
+        this.duplicated.push(sent);
         recording.add({ kind: "duplicate", at, id, from, to });
         return true;
       case "drop":
@@ -269,11 +271,11 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   }
 
   private allBounds(): readonly Bound[] {
-    return [...this.bounds, ...this.cancelledTimerBounds, ...this.pendingDeadlines()];
+    return [...this.bounds, ...this.pastDeadlines, ...this.pendingDeadlines(this.cluster.nodes.filter(({ up }) => up))];
   }
 
-  /** Constraints that nothing pending is overdue: messages in flight, timers, and waiting scripts. */
-  private pendingDeadlines(): readonly Bound[] {
+  /** Constraints that nothing pending at these nodes is overdue: messages to them, timers, and waiting scripts. */
+  private pendingDeadlines(nodes: readonly ReplayedNode[]): readonly Bound[] {
     const { timing } = this.participants;
     if (!timing) return [];
     const bounds: Bound[] = [];
@@ -282,10 +284,11 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     for (const { from, to, sentAt } of this.inFlight.pending) {
       const receiver = this.cluster.node(to);
       // The message may have arrived while its receiver was down.
-      if (receiver.up && receiver.bootedAt <= sentAt && timing.isPunctual(to))
-        addDeadline(sentAt, timing.latencyOf(from, to)[1]);
+      if (!nodes.includes(receiver) || receiver.bootedAt > sentAt || !timing.isPunctual(to)) continue;
+      const hasCopy = this.duplicated.some((copy) => copy.from === from && copy.to === to);
+      addDeadline(sentAt, timing.latencyOf(from, to)[1] + (hasCopy ? timing.copyDelayOf(from, to) : 0));
     }
-    for (const { id, timers, timeout } of this.cluster.nodes) {
+    for (const { id, timers, timeout } of nodes) {
       if (timing.isPunctual(id)) for (const { since, range } of timers.values()) addDeadline(since, range[1]);
       if (timeout) addDeadline(timeout.since, timeout.ms);
     }
@@ -331,7 +334,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   cancelTimer({ id, timers }: ReplayedNode, timer: string): void {
     const pendingTimer = timers.get(timer);
     if (pendingTimer && this.participants.timing?.isPunctual(id))
-      this.cancelledTimerBounds.push({
+      this.pastDeadlines.push({
         from: pendingTimer.since,
         to: this.now,
         minMs: 0,
@@ -345,10 +348,14 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   }
 
   stopWaiting(node: ReplayedNode): void {
+    const { id, timeout } = node;
+    if (timeout && this.participants.timing?.isPunctual(id))
+      this.pastDeadlines.push({ from: timeout.since, to: this.now, minMs: 0, maxMs: timeout.ms });
     node.timeout = undefined;
   }
 
   crashed(node: ReplayedNode): void {
+    this.pastDeadlines.push(...this.pendingDeadlines([node]));
     node.timers.clear();
     node.timeout = undefined;
   }

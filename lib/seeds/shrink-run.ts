@@ -7,13 +7,15 @@ import type { Property } from "../protocol";
 import { simulate } from "../sim";
 import type { Run, SimulateOptions } from "../sim";
 import type { Traced } from "../trace/replay";
-import { participantsOf, safetyOf } from "./options";
+import { wrapReportText } from "./described-replay";
+import { declaredTimeOf, participantsOf, safetyOf } from "./options";
 import type { CheckSeedsOptions } from "./options";
 import { untimed } from "./participants";
 import type { Participants, ReplayFailure } from "./participants";
 import { prefixOf } from "./prefix";
 import type { Move, Schedule } from "./schedule";
 import { failsInTime } from "./shrink/in-time";
+import { notesOnTiming } from "./shrink/notes";
 import { Referee, ShrinkBudget } from "./shrink/oracle";
 import { defaultMovesMax, mayOmitSteps, Reduction } from "./shrink/strategy";
 import { reproduceFailure } from "./shrink/trial";
@@ -54,17 +56,20 @@ export interface ShrinkOptions extends OptionsOf<typeof shrinkOptions> {}
 
 /**
  * Shrinks a failing run, and explains it. A run fails if a property is violated, a handler throws, or progress stalls.
- * @param original options as for `simulate`, or any run, including a counterexample of `explore`
+ * @param original options as for `simulate`, or any run, including a counterexample of `explore`. One in
+ * synchronous time is only explained.
  * @returns undefined if the run does not fail, or `schedule` can no longer be played
  * @throws OptionError before anything runs
  */
 export function shrinkRun(original: SimulateOptions | Traced, options: ShrinkOptions = {}): ShrunkFailure | undefined {
   readOptions(shrinkOptions, options);
-  const { participants, transcript, simulation, run } = shrinkInputOf(original, options);
-  const budget = new ShrinkBudget(options.movesMax ?? defaultMovesMax);
+  const time = options.time ?? declaredTimeOf((original as Run).options ?? original);
+  const { participants, transcript, simulation, run } = shrinkInputOf(original, { ...options, time });
+  const mustStayWhole = time !== "asynchronous" && reliesOnTime(original);
+  const budget = new ShrinkBudget(mustStayWhole ? 0 : (options.movesMax ?? defaultMovesMax));
   const { stall, schedule: storedSchedule, suspects = [] } = options;
   // Whether steps that only timing constraints require may be removed. `untimed` drops those constraints.
-  const mayOmit = mayOmitSteps(participants, options.time);
+  const mayOmit = mayOmitSteps(participants, time);
   const failing = reproduceFailure(run ? participants : untimed(participants), transcript.start, transcript.lines);
   const isReproduced = (replayed: FailingSchedule): boolean =>
     replayed.lines.every((line, index) => line.origin === transcript.lines[index]) &&
@@ -94,7 +99,16 @@ export function shrinkRun(original: SimulateOptions | Traced, options: ShrinkOpt
       !readsClocks(failing) &&
       schedule.moves.some(({ atMs }) => atMs === undefined);
     const keptSchedule = omitsDueSteps && run ? { ...schedule, omitsDueSteps } : schedule;
-    return new ShrunkFailure({ wrong: best.wrong, run: shrunkRun, schedule: keptSchedule, shrinking, suspects });
+    const notes = run && budget.tries > 0 ? notesOnTiming(participants, best, budget.movesMax / 10) : [];
+    const ending = notes.flatMap((note) => wrapReportText(note, "  "));
+    return new ShrunkFailure({
+      wrong: best.wrong,
+      run: shrunkRun,
+      schedule: keptSchedule,
+      shrinking,
+      suspects,
+      ending,
+    });
   }
   if (!stall || !simulation) return undefined;
   const setting = { participants, stall, network: simulation.network ?? {} };
@@ -105,6 +119,10 @@ export function shrinkRun(original: SimulateOptions | Traced, options: ShrinkOpt
     stalledRun && stallFailure(stalledRun, setting, { suspects, budget, originalSize: run && eventCount(run.trace) })
   );
 }
+
+/** Whether a run was found under rules of time that its moves do not carry, so that a shorter one might break them. */
+const reliesOnTime = (run: SimulateOptions | Traced): boolean =>
+  run instanceof ScheduledRun ? run.participants.timing !== undefined : (run as Traced).isSynchronous === true;
 
 /** Plays `options.schedule` exactly once, whatever its times. Undefined if it does not fail, or cannot be played. */
 export function failureOfSchedule(

@@ -32,7 +32,7 @@ interface ShrunkFailureInit {
   readonly shrinking: Omit<Shrinking, "seed">;
   /** Diagnostic properties: the report marks the first step that violates one. */
   readonly suspects: readonly Property[];
-  /** For a stall, the lines that describe what happens after the moves of `schedule`. */
+  /** The lines after the moves of `schedule`: notes on their timing, or how a stall goes on. */
   readonly ending?: readonly string[];
 }
 

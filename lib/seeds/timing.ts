@@ -27,6 +27,12 @@ export interface Timing {
   latencyOf(from: NodeId, to: NodeId): Range;
   /** Whether the node handles events without delay, and has a correct clock. */
   isPunctual(node: NodeId): boolean;
+  /** How much longer messages may take on this link once a fault has made a late copy of one. */
+  copyDelayOf(from: NodeId, to: NodeId): Millis;
+  /** The faults that change latencies, timers or clocks. */
+  readonly faults: readonly Fault[];
+  /** The guarantees with only some of these faults. */
+  withOnly(faults: readonly Fault[]): Timing;
 }
 
 /**
@@ -66,10 +72,22 @@ export function leastTimes(
 /** The tolerance for floating-point rounding. */
 const tolerance = 1e-6;
 
+export const allows = ({ minMs, maxMs }: Bound, ms: Millis): boolean =>
+  ms >= minMs - tolerance && ms <= maxMs + tolerance;
+
 /** The timing guarantees that follow from a simulation's network and faults. */
-export function timingOf({ network = {}, faults = [] }: PlannedOptions, nodes: readonly NodeId[]): Timing {
+export function timingOf(
+  { network = {}, faults: allFaults = [] }: Pick<PlannedOptions, "network" | "faults">,
+  nodes: readonly NodeId[],
+): Timing {
   const { links = {}, ...defaultOptions } = network;
+  const faults = allFaults.filter(changesTimes);
+  const copies = allFaults.filter((fault) => fault.kind === "duplicate");
   return {
+    faults,
+    withOnly: (some) => timingOf({ network, faults: [...some, ...copies] }, nodes),
+    copyDelayOf: (from, to) =>
+      Math.max(0, ...copies.map((copy) => (copy.from === from && copy.to === to ? copy.afterMs : 0))),
     latencyOf(from, to) {
       if (faults.some((fault) => mayDelayLink(fault, from, to, nodes))) return [0, Infinity];
       const linkOptions = links[`${from}->${to}`];
@@ -78,6 +96,13 @@ export function timingOf({ network = {}, faults = [] }: PlannedOptions, nodes: r
     },
     isPunctual: (node) => !faults.some((fault) => mayDelayNode(fault, node, nodes)),
   };
+}
+
+function changesTimes(fault: Fault): boolean {
+  if (fault.kind !== "link")
+    return ["delay", "hold", "scaleLatency", "scaleLoad", "pause", "slow", "clock"].includes(fault.kind);
+  const { latencyMs, reordering, reorderingMs, bandwidthBytesPerMs } = fault.options;
+  return (latencyMs ?? reordering ?? reorderingMs ?? bandwidthBytesPerMs) !== undefined;
 }
 
 /** Whether the fault may change this link's latency. A name not in `nodes` is a role, which any node may have. */
@@ -92,12 +117,14 @@ function mayDelayLink(fault: Fault, from: NodeId, to: NodeId, nodes: readonly No
 function mayDelayNode(fault: Fault, node: NodeId, nodes: readonly NodeId[]): boolean {
   if (fault.kind === "scaleLoad") return true;
   if (fault.kind !== "pause" && fault.kind !== "slow" && fault.kind !== "clock") return false;
+  if (fault.kind === "clock" && !fault.driftPpm) return false;
   return fault.node === node || !nodes.includes(fault.node);
 }
 
+/** Order adds nothing to the range: a message waits only for earlier ones, which have earlier deadlines. */
 function linkRange(link: LinkOptions): Range {
   const [minMs, maxMs] = rangeOf(distributionOf(link.latencyMs ?? [5, 15]));
-  if (link.ordered || link.bandwidthBytesPerMs !== undefined) return [minMs, Infinity];
+  if (link.bandwidthBytesPerMs !== undefined) return [minMs, Infinity];
   return [minMs, maxMs + ((link.reordering ?? 0) > 0 ? (link.reorderingMs ?? 50) : 0)];
 }
 

@@ -8,6 +8,7 @@ import type { Survives } from "../sim";
 import type { LoseEvent, Trace, TraceEvent } from "../trace/trace";
 import type { Beginning, Move, Within } from "./schedule";
 import { ScheduleReplayer } from "./replayer";
+import { allows } from "./timing";
 import type { Participants, Hint } from "./participants";
 
 /** One line of a transcript: a move, with the metadata that identifies it during shrinking. */
@@ -179,8 +180,10 @@ class TranscriptWriter {
     this.moveTimesMs[replay.now] = at;
     // If the move has a cause, the last timing constraint leads `from` the causing move `to` this one.
     const bound = replay.bounds.at(-1);
-    const delayField = bound?.to === replay.now ? { tookMs: at - this.moveTimesMs[bound.from]! } : {};
-    this.lines.push({ move, atMs: at, ...delayField });
+    const tookMs = at - this.moveTimesMs[bound?.from ?? 0]!;
+    // An ordinary delay is not recorded: after shrinking, the move may have a cause with another range.
+    const isUnusual = bound?.to === replay.now && !allows(bound, tookMs);
+    this.lines.push({ move, atMs: at, ...(isUnusual ? { tookMs } : {}) });
   }
 
   private deliver(event: Extract<TraceEvent, { kind: "deliver" }>, index: number): void {
@@ -204,8 +207,14 @@ class TranscriptWriter {
   private undoDrop(id: number): void {
     const line = this.dropLines.get(id);
     if (!line) return;
-    this.lines.splice(this.lines.lastIndexOf(line), 1);
-    this.replay.inFlight.withId(id)!.copies += 1;
+    const sent = this.replay.inFlight.withId(id)!;
+    const { from, to, nth } = sent;
+    const index = this.lines.lastIndexOf(line);
+    // A copy that may be late is no ordinary message, so both moves stay.
+    if (this.replay.participants.timing?.copyDelayOf(from, to))
+      this.lines.splice(index, 0, { ...line, move: { kind: "duplicate", from, to, nth } });
+    else this.lines.splice(index, 1);
+    sent.copies += 1;
   }
 
   /** Adds a crash. A crash within a step is already part of that move, so the replayer rejects it here. */

@@ -16,6 +16,8 @@ export interface Traced {
   readonly watched?: readonly Property[];
   /** Whether messages of one link arrive in the order in which they were sent. Default false. */
   readonly isOrdered?: boolean;
+  /** Whether the model checker found the run in synchronous time. */
+  readonly isSynchronous?: boolean;
   /** The changes of load and latency. Only simulations have them. */
   readonly scalings?: Scalings;
   /** When timers were set and cancelled, which a trace does not record. A simulation runs again to find out. */

@@ -15,7 +15,7 @@ import type { FailingSchedule, Trial } from "./trial";
 /** The timing constraints of the original run. */
 export interface OriginalTiming {
   readonly timing: Timing;
-  /** Whether the original run lost messages. If so, a message that the shrunk run does not deliver need not arrive. */
+  /** Whether a message that the run does not deliver need not arrive. A stored schedule may have left out its losses. */
   readonly isLossy: boolean;
   /** Whether moves keep their times, because handlers read their clocks. */
   readonly isPinned: boolean;

@@ -1,7 +1,7 @@
 /** Runs the phases of shrinking, each with a share of the budget: removing moves, random search, and reordering. */
 import { simulate } from "../../sim";
 import type { SimulateOptions } from "../../sim";
-import { participantsOf } from "../options";
+import { declaredTimeOf, participantsOf } from "../options";
 import type { CheckSeedsOptions } from "../options";
 import { untimed } from "../participants";
 import type { Participants } from "../participants";
@@ -60,7 +60,7 @@ export class Reduction {
     const originalTiming = {
       timing,
       isPinned: this.isPinned,
-      isLossy: this.originalLines.some(({ move }) => move.kind === "drop"),
+      isLossy: false,
     };
     const isPossible = (failing: FailingSchedule): boolean => failsInTime(referee, failing, originalTiming);
     const bestWithTiming = this.best;
@@ -114,13 +114,14 @@ export interface SmallestFailure {
  */
 export function shrinkSmallest(
   simulations: readonly SimulateOptions[],
-  time: CheckSeedsOptions["time"],
+  givenTime: CheckSeedsOptions["time"],
   maxMoves: number,
 ): SmallestFailure | undefined {
   const budget = new ShrinkBudget(Math.min(maxMoves, defaultMovesMax * (1 + simulations.length)));
   const candidates = simulations.flatMap((simulation, index) => {
     if (budget.isSpent) return [];
     const { trace, options } = simulate({ ...simulation, trace: true });
+    const time = givenTime ?? declaredTimeOf(simulation);
     const participants = participantsOf(options, time);
     const { start, lines } = transcribe(trace, participants);
     const failing = reproduceFailure(participants, start, lines);

@@ -237,6 +237,7 @@ export class PrintedRun extends Printed implements Counterexample {
   readonly watched: readonly Property[];
   /** Whether links deliver messages in the order of sending. */
   readonly isOrdered: boolean;
+  declare readonly isSynchronous?: boolean;
   readonly property: string;
   readonly sentence: string;
   readonly linesAfter: readonly string[];
@@ -268,6 +269,7 @@ export class PrintedRun extends Printed implements Counterexample {
     this.protocols = traced.protocols;
     this.watched = traced.watched ?? [];
     this.isOrdered = traced.isOrdered ?? false;
+    if (traced.isSynchronous) this.isSynchronous = true;
     this.property = conclusion.property;
     this.sentence = conclusion.sentence;
     this.stuck = conclusion.stuck;

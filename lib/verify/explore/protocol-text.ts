@@ -75,6 +75,7 @@ export function buildCounterexample(
     ),
     watched: properties,
     isOrdered: network === "ordered",
+    isSynchronous: subject.setting.time === "synchronous",
   };
   const replayed = last >= 0 ? snapshots(traced) : [];
   if (last >= 0) assertReplayMatches(subject, replayed, states.at(-1)!);

@@ -264,6 +264,7 @@ export function nodeNames(count: number): readonly NodeId[] {
  */
 export function members(nodes: number | readonly NodeId[]): readonly NodeId[] {
   if (typeof nodes === "number") return nodeNames(nodes);
+  if (nodes === undefined) throw new RangeError("members is missing; it must be a number, or a list of names");
   if (nodes.includes("__proto__")) throw new RangeError("a node is called __proto__; use any other name");
   return nodes;
 }

@@ -1,7 +1,7 @@
 /**
  * `timeline`: draws the operations of clients as bars from call to return, and marks those that violate consistency.
  */
-import { checkWithin } from "../options/errors";
+import { checkGiven, checkWithin } from "../options/errors";
 import { option, readOptions } from "../options/table";
 import type { OptionsOf } from "../options/table";
 import type { Operation } from "../protocol";
@@ -50,6 +50,7 @@ export function timeline(
   history: readonly Operation[] | { readonly history: readonly Operation[] },
   options: TimelineOptions = {},
 ): Picture {
+  checkGiven("history", history, "a run, or a list of operations");
   const drawnEntries = Object.entries(options).filter(([name]) => !undrawnFields.has(name));
   readOptions(timelineOptions, "verdict" in options ? Object.fromEntries(drawnEntries) : options);
   const operations = "history" in history ? history.history : history;

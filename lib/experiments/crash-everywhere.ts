@@ -6,7 +6,7 @@ import { formatCompactData, list } from "../draw/words";
 import { frozenCopy, sameData } from "../model/data";
 import type { Nodes, StatesOf } from "../model/node-states";
 import { remarksOnPass } from "../options/vacuity";
-import { checkOneOf, checkTime } from "../options/errors";
+import { checkGiven, checkOneOf, checkTime } from "../options/errors";
 import { remarkLine, remarksOfBoth } from "../options/remarks";
 import { option, readOptions, unchecked } from "../options/table";
 import type { TableFor } from "../options/table";
@@ -91,6 +91,7 @@ export function crashEverywhere<System extends Nodes, Value extends Data>(
   measure: StatesMeasure<System, Value>,
   options: CrashEverywhereOptions<Value> = {},
 ): Crashes<Value, System> {
+  checkGiven("system", system, "an object with a protocol for each node");
   const { network, restartAfterMs, untilMs } = readOptions(crashOptions, options);
   checkOneOf("node", node, Object.keys(system));
   checkMeasure(measure);

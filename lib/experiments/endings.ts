@@ -1,4 +1,5 @@
 /** `endings`: every result with which a system can end, found by the model checker. */
+import { checkGiven } from "../options/errors";
 import type { Drawing } from "../draw/drawing";
 import { textual } from "../draw/drawing";
 import { count, formatCompactData, list } from "../draw/words";
@@ -82,6 +83,8 @@ export function endings<System extends Nodes, Value extends Data>(
   measure: StatesMeasure<System, Value>,
   options: EndingsOptions = {},
 ): Endings<Value> {
+  checkGiven("system", system, "an object with a protocol for each node");
+  checkGiven("faults", faults, "bounds such as { crashes: 1 }, or {}");
   const { network, time, firings, states } = readOptions(endingsOptions, options);
   checkFaultBounds(faults, Object.keys(system));
   checkMeasure(measure);

@@ -25,6 +25,11 @@ export function formatForError(value: unknown): string {
   return text.length > 200 ? `${text.slice(0, 199)}…` : text;
 }
 
+/** Requires that an argument is given. */
+export function checkGiven(name: string, value: unknown, allowed: string): void {
+  if (value === undefined || value === null) throw new OptionError(name, value, allowed);
+}
+
 /** Requires a finite number, 0 or more. In all these validators, `option` is the option's name for the error. */
 export function checkTime(option: string, value: unknown): void {
   if (typeof value === "number" && value >= 0 && value < Infinity) return;
@@ -85,6 +90,7 @@ export function checkList(option: string, value: unknown): void {
  * @throws OptionError that names the option and suggests the closest valid name, or lists all valid names
  */
 export function refuseUnknown(path: string, options: object, validNames: readonly string[]): void {
+  if (!options) checkGiven(path || "options", options, `an object; its fields are ${validNames.join(", ")}`);
   for (const name of Object.keys(options)) {
     if (validNames.includes(name)) continue;
     const value: unknown = Reflect.get(options, name);

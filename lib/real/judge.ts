@@ -1,4 +1,5 @@
 /** Checks properties on a run that has already happened, such as the merged trace of real processes. */
+import { checkGiven } from "../options/errors";
 import { ownField } from "../model/data";
 import type { Data, Envelope, NodeId, Operation, Property, World } from "../protocol";
 import { Properties } from "../sim/properties";
@@ -32,6 +33,9 @@ export interface TraceJudgement {
  * judgeTrace(run, ring.contract!.safety, run.nodes).violation; // → undefined
  */
 export function judgeTrace(run: Traced, properties: readonly Property[], nodes: readonly NodeId[]): TraceJudgement {
+  checkGiven("run", run, "a run with a trace");
+  checkGiven("properties", properties, "a list of properties");
+  checkGiven("nodes", nodes, "a list of nodes");
   const world = new TracedWorld(run, nodes);
   const { events } = run.trace;
   let atMs = 0;

@@ -3,7 +3,7 @@ import { cardProperties } from "../options/card-properties";
 import { checkProperties } from "../options/common";
 import type { ProtocolOrProtocols, StatesOf } from "../model/node-states";
 import type { NotInferred } from "../model/state-types";
-import { OptionError } from "../options/errors";
+import { checkGiven, OptionError } from "../options/errors";
 import { unchecked } from "../options/table";
 import type { TableFor } from "../options/table";
 import type { AnyProtocol, Data, NodeId, Property } from "../protocol";
@@ -98,6 +98,7 @@ function propertiesOf(options: CheckSeedsOptions, simulation: SimulateOptions): 
 
 /** The safety properties that the protocols guarantee. Each group that runs a protocol is checked separately. */
 export function safetyOf(options: SimulateOptions): readonly Property[] {
+  checkGiven("options", options, "the options of simulate");
   return cardProperties(distinctProtocolsOf(options), ({ safety = [] }) => safety);
 }
 

@@ -1,4 +1,5 @@
 /** Replays a schedule, and generates the notebook cell that replays it. */
+import { checkGiven } from "../options/errors";
 import type { Run, SimulateOptions } from "../sim";
 import type { Traced } from "../trace/replay";
 import { codeStyle, formatValue } from "../trace/format-value";
@@ -17,6 +18,8 @@ import { ScheduledRun } from "./shrunk-run";
  * @throws RangeError naming the first move that is not possible
  */
 export function playSchedule(original: SimulateOptions | Traced, schedule: Schedule): ScheduledRun {
+  checkGiven("original", original, "a run, or the options of simulate");
+  checkGiven("schedule", schedule, "{ moves }");
   const origin = "an exact schedule";
   if (isRun(original) && !("options" in original)) {
     const { participants, schedule: initialSchedule } = prefixOf(original, 0);

@@ -1,6 +1,6 @@
 /** `shrinkRun`: from one failing run to a small one, with its explanation. */
 import { checkProperties } from "../options/common";
-import { checkOneOf, OptionError } from "../options/errors";
+import { checkGiven, checkOneOf, OptionError } from "../options/errors";
 import { option, readOptions } from "../options/table";
 import type { OptionsOf } from "../options/table";
 import type { Property } from "../protocol";
@@ -62,6 +62,7 @@ export interface ShrinkOptions extends OptionsOf<typeof shrinkOptions> {}
  * @throws OptionError before anything runs
  */
 export function shrinkRun(original: SimulateOptions | Traced, options: ShrinkOptions = {}): ShrunkFailure | undefined {
+  checkGiven("original", original, "a run, or the options of simulate");
   readOptions(shrinkOptions, options);
   const time = options.time ?? declaredTimeOf((original as Run).options ?? original);
   const { participants, transcript, simulation, run } = shrinkInputOf(original, { ...options, time });

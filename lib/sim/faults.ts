@@ -6,6 +6,7 @@
  * moment. If there is none, the fault has no effect, and the run's notes say so. They also list each fault that never
  * began.
  */
+import { checkGiven } from "../options/errors";
 import type { Millis, NodeId } from "../protocol";
 import type { LinkOptions } from "./link-options";
 
@@ -153,6 +154,8 @@ export function crash(
   node: NodeId,
   timing: FaultOptions<CrashFault, "node"> | FaultOptions<CrashInStepFault, "node">,
 ): Fault {
+  checkGiven("node", node, "a node's name");
+  checkGiven("timing", timing, "{ atMs }, or { event, effects }");
   return "event" in timing ? { kind: "crashInStep", node, ...timing } : { kind: "crash", node, ...timing };
 }
 
@@ -217,6 +220,9 @@ export function linkFault(
   to: NodeId | readonly NodeId[],
   settings: Window & LinkOptions,
 ): LinkFault {
+  checkGiven("from", from, "a node or a list of nodes");
+  checkGiven("to", to, "a node or a list of nodes");
+  checkGiven("settings", settings, "{ atMs, untilMs } with options of a link");
   const { atMs, untilMs, ...options } = settings;
   return { kind: "link", from: toNodeList(from), to: toNodeList(to), atMs, untilMs, options };
 }

@@ -1,4 +1,5 @@
 /** The states just before and just after the event that caused a run's violation. */
+import { checkGiven } from "../options/errors";
 import { ownField, sameData } from "../model/data";
 import type { Data, NodeId } from "../protocol";
 import { dataText } from "./format-value";
@@ -36,6 +37,7 @@ export interface Around {
  * @throws RangeError where nothing went wrong in the run
  */
 export function aroundViolation(run: Traced): Around {
+  checkGiven("run", run, "a run of simulate, or a counterexample of explore");
   const { events } = run.trace;
   const violationIndex = events.findIndex(({ kind }) => kind === "violation" || kind === "fail");
   const violation = events[violationIndex];

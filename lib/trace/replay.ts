@@ -1,4 +1,5 @@
 /** Reconstructs node states, which a trace does not store, by replaying the handlers on the recorded inputs. */
+import { checkGiven } from "../options/errors";
 import { ownField } from "../model/data";
 import type { AnyProtocol, Data, NodeId, NodeView, Property } from "../protocol";
 import { step } from "../step";
@@ -56,6 +57,7 @@ export function snapshots(
   run: Traced,
   from?: { readonly event: number; readonly states: ReadonlyMap<NodeId, Data> },
 ): readonly Snapshot[] {
+  checkGiven("run", run, "a run of simulate, or a counterexample of explore");
   const states = new Map(from?.states);
   const changes: Snapshot[] = [];
   const { events } = run.trace;

@@ -7,6 +7,7 @@
  *      12.41  B ← A  RequestVote term=1
  *      14.02  A ✕ C  RequestVote term=1 (lost)
  */
+import { checkGiven } from "../options/errors";
 import { readOptions, unchecked } from "../options/table";
 import type { TableFor } from "../options/table";
 import type { Data } from "../protocol";
@@ -25,6 +26,7 @@ const traceTextOptions = { arrivalsOnly: unchecked, withoutSaves: unchecked } sa
 
 /** Formats the whole trace, one line per event. */
 export function traceText(trace: Trace, options: TraceTextOptions = {}): string {
+  checkGiven("trace", trace, "a run's trace");
   readOptions(traceTextOptions, options);
   const visibleEvents = trace.events.filter(
     (event) => !(options.arrivalsOnly && event.kind === "send") && !(options.withoutSaves && event.kind === "save"),

@@ -4,7 +4,7 @@
  */
 import type { FutureVerdict } from "../draw/player/model";
 import { timeText } from "../draw/words";
-import { OptionError } from "../options/errors";
+import { checkGiven, OptionError } from "../options/errors";
 import type { Data, NodeId, Property, World } from "../protocol";
 import type { Traced } from "../trace/replay";
 import type { FailureEvent } from "../trace/trace";
@@ -34,6 +34,7 @@ function withState(world: World, node: NodeId, state: Data): World {
  * simulate({ ...system, properties: safetyOf(system).map(despiteCrashes) }).violation; // → undefined
  */
 export function despiteCrashes(property: Property): Property {
+  checkGiven("property", property, "a property, such as always(…)");
   if (property.kind !== "always") return property;
   // A simulation passes the same `world` object after every event, so the object identifies the run.
   const statesByRun = new WeakMap<World, RecordedStates>();
@@ -120,6 +121,7 @@ export function judgeRescue(
   original: Traced,
   witnesses: Witnesses = {},
 ): (changed: Traced, changes: readonly unknown[]) => FutureVerdict | undefined {
+  checkGiven("original", original, "a run with a trace");
   const { nodes, time } = original.trace;
   const unknownNode = Object.keys(witnesses).find((node) => !nodes.includes(node));
   if (unknownNode !== undefined) throw new OptionError("witness", unknownNode, `one of ${nodes.join(", ")}`);

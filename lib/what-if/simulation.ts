@@ -3,7 +3,7 @@
  * a new simulation with an edited list of faults, and every event before the change is the same.
  */
 import { sameData } from "../model/data";
-import { OptionError } from "../options/errors";
+import { checkGiven, OptionError } from "../options/errors";
 import type { Millis, NodeId } from "../protocol";
 import { simulate } from "../sim";
 import { defaultUntilMs } from "../sim/options";
@@ -36,6 +36,8 @@ export interface OtherFuture {
  * whatIf(run, 0, { kind: "crash", node: "C" }).run.states["C"]; // → null
  */
 export function whatIf(run: Run, event: number, change: Intervention): OtherFuture {
+  checkGiven("run", run, "a run of simulate");
+  checkGiven("change", change, 'a change such as { kind: "crash", node: "A" }');
   if (run.trace.events[event] === undefined) {
     throw new OptionError("event", event, `from 0 to ${run.trace.events.length - 1}, an index into the run's trace`);
   }

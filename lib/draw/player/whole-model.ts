@@ -1,4 +1,5 @@
 /** From a run and a player's options to its model. Unlike `draw/player.ts`, this needs nothing of Node. */
+import { checkGiven } from "../../options/errors";
 import type { Traced } from "../../trace/replay";
 import { planOf } from "../space-time";
 import type { Plan } from "../space/coordinates";
@@ -28,6 +29,7 @@ export function playerPlan(run: Traced, options: PlayerOptions): Plan {
 
 /** The player's model without HTML, for a page that renders the player itself. */
 export function playerModel(run: Traced, options: PlayerOptions = {}): PlayerModel {
+  checkGiven("run", run, "a run of simulate, or a counterexample of explore");
   const { begin, picture = isNarrated(options) ? "machines" : "diagram" } = options;
   const plan = playerPlan(run, options);
   const first = options.highlight ?? firstEvent(run, begin);

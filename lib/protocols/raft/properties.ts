@@ -4,6 +4,7 @@
  * Logs are compared in pairs. They are frozen and change one entry at a time, so what was found out about a pair is
  * cached until one of the two changes.
  */
+import { checkGiven } from "../../options/errors";
 import { equalData, sameData } from "../../model/data";
 import { always, canAlwaysReach, everyStep, sometimes } from "../../protocol";
 import type { NodeId, Property, World } from "../../protocol";
@@ -197,7 +198,9 @@ export interface RaftBounds {
  * const within = raftUpTo({ terms: 1, entries: 1 });
  * explore({ protocol: raft({ members: 3 }), properties: raftSafety, firings: 1, within }).holds; // → true
  */
-export function raftUpTo({ terms, entries, followers = [] }: RaftBounds): (world: World) => boolean {
+export function raftUpTo(bounds: RaftBounds): (world: World) => boolean {
+  checkGiven("bounds", bounds, "{ terms, entries }");
+  const { terms, entries, followers = [] } = bounds;
   return (world) =>
     world.nodes.every((node) => {
       const state = world.state(node) as RaftState | null;

@@ -9,6 +9,7 @@
  * Source: Ongaro, "Consensus: bridging theory and practice", 2014, chapter 6. Simplified: one operation at a time; the
  * client's name is its session.
  */
+import { checkGiven } from "../../options/errors";
 import type { NodesWith } from "../../model/state-types";
 import type { AnyProtocol, Data, NodeId, Out, Protocol } from "../../protocol";
 import { option, readOptions } from "../define";
@@ -169,6 +170,8 @@ export function withClients<Servers extends Server>(
   server: Servers,
   clients: { readonly [client: NodeId]: ClientOptions },
 ): NodesWith<ServerState<Servers> | RaftClientState, AnyProtocol> {
+  checkGiven("server", server, "a protocol, such as raft(…)");
+  checkGiven("clients", clients, "an object with each client's options");
   const servers = server.members;
   if (servers === undefined) {
     throw new RangeError(`${server.name} has no members; use raft, raftWith(…)() or multiPaxos`);

@@ -5,6 +5,7 @@
  * timer may fire and any node may crash, as far as the options allow. The properties are checked in every distinct
  * state. In a breadth-first search, the first counterexample found is a shortest one.
  */
+import { checkGiven } from "../../options/errors";
 import type { ProtocolOrProtocols } from "../../model/node-states";
 import { remarksOnPass } from "../../options/vacuity";
 import { HandlerError } from "../../step";
@@ -78,6 +79,7 @@ export function interruptedExploration(): Exploration | undefined {
 
 /** Creates the search. Its subject is the adapter for the protocol or plain model that is explored. */
 function createSearch(rawOptions: unknown): Search {
+  checkGiven("options", rawOptions, "an object with a protocol or a model");
   const options = rawOptions as ExploreOptions | ExploreModelOptions<Fields>;
   const search = new Search("model" in options ? new ModelSubject(options) : new ProtocolSubject(options));
   getPartialResult = () => {

@@ -11,6 +11,7 @@ import { searchParts } from "./linearizable";
 import { mergeOrders } from "./merge";
 import type { AnyModel, HistoryModel } from "./model";
 import { models } from "./models";
+import type { ModelOptions } from "./models";
 import { indicesToCheck, limitsOf, whyUnknown } from "./options";
 import type { HistoryLimits, HistoryOptions } from "./options";
 import { partsOf, remarkOnModel } from "./parts";
@@ -31,12 +32,36 @@ export type SequentialVerdict = HistoryVerdict<"sequentially consistent">;
  *
  * Source: Lamport, "How to make a multiprocessor computer that correctly executes multiprocess programs", IEEE
  * Transactions on Computers C-28(9), 1979.
- * @param model see `checkLinearizable`
+ * Without a model, the history is that of a key-value store, as for `checkCausal`.
  */
 export function checkSequential(
   history: readonly Operation[],
-  model: HistoryModel = models.keyValue(),
+  options: HistoryOptions & ModelOptions,
+): SequentialVerdict;
+/** @param model see `checkLinearizable`. It has its own initial value. */
+export function checkSequential(
+  history: readonly Operation[],
+  model?: HistoryModel,
+  options?: HistoryOptions,
+): SequentialVerdict;
+export function checkSequential(
+  history: readonly Operation[],
+  modelOrOptions: HistoryModel | (HistoryOptions & ModelOptions) = {},
   options: HistoryOptions = {},
+): SequentialVerdict {
+  if (isModel(modelOrOptions)) return checkWithModel(history, modelOrOptions, options);
+  const { initial = null, ...limits } = { ...modelOrOptions, ...options };
+  return checkWithModel(history, models.keyValue({ initial }), limits);
+}
+
+/** Whatever is no object of options is taken for a model, and checked as one. */
+const isModel = (value: unknown): value is HistoryModel =>
+  typeof value !== "object" || value === null || ["name", "apply", "next"].some((field) => field in value);
+
+function checkWithModel(
+  history: readonly Operation[],
+  model: HistoryModel,
+  options: HistoryOptions,
 ): SequentialVerdict {
   const startMs = realMs();
   const limits = limitsOf(options);

@@ -1,6 +1,6 @@
 /** Validates a history, and warns of records that real clients are unlikely to have produced. */
 import { canonical, sameData } from "../../model/data";
-import { formatForError } from "../../options/errors";
+import { checkGiven, formatForError } from "../../options/errors";
 import type { Data, Operation } from "../../protocol";
 import { counted } from "../../text/plural";
 import { wasRefused } from "./events";
@@ -12,6 +12,7 @@ const unansweredAdvice = "Leave `returned` out if the call timed out or never re
  * @throws RangeError or TypeError that names the first operation that is wrong, and what is wrong with it
  */
 export function assertHistory(history: readonly Operation[]): void {
+  checkGiven("history", history, "a list of operations, such as run.history");
   for (let index = 0; index < history.length; index++) {
     const { client, operation, invoked, returned } = history[index]!;
     if (typeof client !== "string")

@@ -70,7 +70,7 @@ test.each<[string, Fault, string]>([
 });
 
 test.each([false, true])("a late copy may hold up an ordered link (original lost: %s)", (isLost) => {
-  const losses = isLost ? [drop({ from: "P", to: "B", nth: 1 })] : [];
+  const losses = isLost ? [linkFault("P", "B", { atMs: 0, untilMs: 1, loss: 1 })] : [];
   const faults = [...losses, duplicate({ from: "P", to: "B", nth: 1, afterMs: 500 })];
   const failure = shrinkRun({ protocol: pair(150), properties, faults, network: { ordered: true }, untilMs: 1000 });
   expect(failure!.schedule.moves.map(({ kind }) => kind)).toContain("duplicate");

@@ -115,3 +115,8 @@ test.each<[keyof typeof models, string, Call[]]>([
 test("historyOf says what it takes", () => {
   expect(() => historyOf([] as never)).toThrow("the trace of a run");
 });
+
+test("checkSequential takes the initial value as an option", () => {
+  expect(checkSequential(inTurn(read(0)), { initial: 0 }).verdict).toMatch(/ consistent$/);
+  expect(checkSequential(inTurn(read(0)), { initial: 1 }).verdict).toBe("violation");
+});

@@ -106,8 +106,9 @@ const searchOptionTable = {
   }),
   /**
    * Symmetry reduction: groups of names that can be exchanged without changing anything that matters; states that
-   * differ by such an exchange count once. `true` takes all nodes. Whether the names really are interchangeable is
-   * checked. Keep a set of names as a record (`{ A: true }`): an array has an order. Default: no symmetry.
+   * differ by such an exchange count once. `true` takes all nodes. No property may name one of them. That is tested in
+   * every state, but in a group of more than four only by swaps and rotations; handlers are tested in a sample of steps.
+   * Keep a set of names as a record (`{ A: true }`): an array has an order. Default: no symmetry.
    */
   symmetry: option.readBy(
     (value: boolean | Groups = false, { nodes }: { readonly nodes?: readonly NodeId[] }): Groups => {

@@ -41,34 +41,52 @@ export class Renamings {
     return group.length === 2 ? [swap] : [swap, this.of(group, [...group.slice(1), group[0]!])];
   }
 
-  /** Every permutation of the group; for a large group, only the swaps of two names. */
+  /** Every permutation of the group; for a large group, only the swaps of two names, and the rotations. */
   all(group: readonly string[]): readonly Renaming[] {
     if (group.length <= maxExhaustiveGroupSize) {
       return distinctOrders(group.map((name) => [name]))
         .slice(1)
         .map((order) => this.of(group, order));
     }
-    return group.flatMap((name, index) => group.slice(index + 1).map((other) => this.of([name, other], [other, name])));
+    const rotations = group.map((_, by) => this.of(group, [...group.slice(by), ...group.slice(0, by)]));
+    const swaps = group.flatMap((name, index) =>
+      group.slice(index + 1).map((other) => this.of([name, other], [other, name])),
+    );
+    return [...swaps, ...rotations.slice(1)];
   }
 }
 
-/**
- * The properties' symmetry is tested thoroughly on this many first states. Afterwards, one state in `checkInterval` is
- * tested, with just a swap and a rotation of the names.
- */
-const initialCheckCount = 500;
-const checkInterval = 256;
 /** The size of the largest group for which the symmetry test tries every permutation. */
 const maxExhaustiveGroupSize = 4;
 
-/** Maps each visited state to its orbit's representative, and spot-checks that the properties are symmetric. */
+/** The other values that a value becomes under one renaming of each group, or of only some groups. */
+export function imagesOf<Value>(
+  value: Value,
+  renamingsByGroup: readonly (readonly Renaming[])[],
+  rename: (value: Value, renaming: Renaming) => Value,
+  keyOf: (value: Value) => string,
+): readonly Value[] {
+  const found = new Map([[keyOf(value), value]]);
+  for (const renamings of renamingsByGroup) {
+    const earlier = [...found.values()];
+    for (const one of earlier) {
+      for (const renaming of renamings) {
+        const image = rename(one, renaming);
+        found.set(keyOf(image), image);
+      }
+    }
+  }
+  return [...found.values()].slice(1);
+}
+
+/** Maps each visited state to its orbit's representative, and checks in each orbit that the properties are symmetric. */
 export class Canonicaliser {
   /** Renamings that together generate every permutation. */
   readonly generators: readonly Renaming[];
   private readonly renamings = new Renamings();
-  private readonly allRenamings: readonly Renaming[];
-  /** The number of states canonicalised so far. */
-  private rowCount = 0;
+  private readonly renamingsByGroup: readonly (readonly Renaming[])[];
+  /** The id of the newest representative. */
+  private newestState = -1;
 
   constructor(
     private readonly subject: Pick<Subject, "setting" | "states" | "properties" | "within">,
@@ -78,21 +96,23 @@ export class Canonicaliser {
     private readonly pluralNoun: "nodes" | "names",
   ) {
     this.generators = subject.setting.symmetry.flatMap((group) => this.renamings.generators(group));
-    this.allRenamings = subject.setting.symmetry.flatMap((group) => this.renamings.all(group));
+    this.renamingsByGroup = subject.setting.symmetry.map((group) => this.renamings.all(group));
   }
 
   /** @throws RangeError if a property or `within` gives a different result once the names are permuted */
   private requireSymmetric(): void {
-    const isEarly = this.rowCount++ < initialCheckCount;
-    if (!isEarly && this.rowCount % checkInterval !== 0) return;
     const { states, properties, within } = this.subject;
     const predicates = properties.map((property) => ({ name: property.name, holds: () => property.judge() === true }));
     if (within) predicates.push({ name: "within", holds: within });
     const row = Array.from({ length: states.width }, (_, column) => states.get(column));
     const originalResults = predicates.map((predicate) => predicate.holds());
-    const renamings = isEarly ? this.allRenamings : this.generators;
-    for (const renaming of renamings) {
-      this.write(this.names.renamedRow(renaming));
+    const rename = (one: readonly number[], renaming: Renaming): readonly number[] => {
+      this.write(one);
+      return this.names.renamedRow(renaming);
+    };
+    const images = imagesOf(row, this.renamingsByGroup, rename, String);
+    for (const image of images) {
+      this.write(image);
       const asymmetricPredicate = predicates.find((predicate, index) => predicate.holds() !== originalResults[index]);
       this.write(row);
       if (!asymmetricPredicate) continue;
@@ -105,7 +125,6 @@ export class Canonicaliser {
 
   /** Replaces the current row with the canonical representative of its orbit. */
   run(): void {
-    this.requireSymmetric();
     let arrangements: readonly (readonly string[])[] = [[]];
     const names: string[] = [];
     for (const group of this.subject.setting.symmetry) {
@@ -116,6 +135,10 @@ export class Canonicaliser {
       }
     }
     this.write(this.smallestRow(arrangements, names));
+    const state = this.subject.states.add();
+    if (state <= this.newestState) return;
+    this.newestState = state;
+    this.requireSymmetric();
   }
 
   /** The group's names in the order of their weights; names of equal weight are one block. */

@@ -231,12 +231,8 @@ export function everyStep<State = Untyped, Value extends Data = Untyped>(
     throw new RangeError(`everyStep("${name}", …) needs two functions: (state) => value, and (before, after) => …`);
   }
   const step = { read, allows } as NonNullable<Property["step"]>;
-  // No single state breaks the claim. The states are read so that a field which none of them has is noticed.
-  const holds = (world: World): true => {
-    for (const node of world.nodes) if (world.state(node) !== null) step.read(world.state(node), node);
-    return true;
-  };
-  return { kind: "always", name, holds, step };
+  // No single state breaks the claim.
+  return { kind: "always", name, holds: () => true, step };
 }
 
 /** Holds in at least one reachable state. Use it to show that an `always` is not vacuously true. */

@@ -3,7 +3,7 @@ import { checkGiven } from "../options/errors";
 import type { Drawing } from "../draw/drawing";
 import { textual } from "../draw/drawing";
 import { count, formatCompactData, list } from "../draw/words";
-import { canonical, frozenCopy } from "../model/data";
+import { canonical, frozenCopy, thawedCopy } from "../model/data";
 import type { Nodes } from "../model/node-states";
 import { remarksOnPass } from "../options/vacuity";
 import { option, readOptions } from "../options/table";
@@ -110,7 +110,9 @@ export function endings<System extends Nodes, Value extends Data>(
   const recordResult = (world: World): string => {
     const value = measureWorld(world, measure as StatesMeasure<Nodes>) as Value | typeof unreadable;
     const text = value === unreadable ? "none" : canonical(value, "the measure");
-    if (!valuesByText.has(text)) valuesByText.set(text, value === unreadable ? undefined : frozenCopy(value));
+    // Copied whole, because a state in the value may be a stand-in of the watch for absent fields.
+    if (!valuesByText.has(text))
+      valuesByText.set(text, value === unreadable ? undefined : frozenCopy(thawedCopy(value) as Value));
     return text;
   };
   const { remarks, bounds: allBounds } = search([always("measure", (world) => recordResult(world) !== "")]);

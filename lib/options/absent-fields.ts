@@ -1,10 +1,9 @@
 /**
  * Finds the top-level fields that a property reads and no state has. A misspelt field is `undefined` everywhere, so a
- * claim such as `state.phse !== "commit"` always holds. The property is called once more in a sample of states, on
- * stand-ins that report such reads; a field that it misses there is then looked for in the other states too.
+ * claim such as `state.phse !== "commit"` always holds. In a sample of its calls, the property gets stand-ins that
+ * report such reads; a field that it misses there is then looked for in the other states too.
  */
-import type { Data, World } from "../protocol";
-import { readFunction } from "./function-text";
+import type { Data } from "../protocol";
 import { nearest } from "./nearest";
 
 /** What properties have read in some runs, as plain data. */
@@ -38,71 +37,46 @@ export function remarksOnAbsentFields({ absent, present }: FieldReads): readonly
 function suggestionFor(field: string, present: readonly string[]): string {
   const nearestField = nearest(field, present);
   if (nearestField !== undefined) return `Did you mean \`${nearestField}\`?`;
-  if (present.length === 0) return "The states have no fields.";
+  const optional = "If the field is optional, it may never have been set.";
+  if (present.length === 0) return `${optional} The states have no fields.`;
   const rest = present.length > maxListedFields ? ` and ${present.length - maxListedFields} more` : "";
-  return `The fields are ${present.slice(0, maxListedFields).join(", ")}${rest}.`;
+  return `${optional} The fields are ${present.slice(0, maxListedFields).join(", ")}${rest}.`;
 }
 
 /** The next index of a sample that takes all states at first, and then ever fewer. */
 export const nextSampled = (index: number, density: number): number => index + 1 + Math.floor(index / density);
 
-interface Predicate<Argument> {
-  readonly name: string;
-  holds(argument: Argument): boolean | string;
-}
-
 const hasFields = (state: Data): state is { readonly [field: string]: Data } =>
   typeof state === "object" && state !== null && !Array.isArray(state);
 
-/** Receives the absent fields that the property now being probed reads. */
+/** Receives the absent fields that are read, while a call is watched. */
 let onMiss: ((field: string) => void) | undefined;
 
-/**
- * The prototype of all stand-ins, which only the read of an absent field reaches. A proxy around each state, or a
- * prototype for each run, would slow the property's ordinary calls too.
- */
-const standInPrototype = new Proxy(Object.prototype, {
-  get(prototype, field, standIn): unknown {
+/** A state keeps its stand-in, so that a property can compare states by identity. */
+const standIns = new WeakMap<object, object>();
+
+/** Unlike a copy with a watchful prototype, a proxy stays current, and is strictly deep-equal to plain data. */
+const reportMisses: ProxyHandler<object> = {
+  get(state, field): unknown {
     // JSON.stringify asks every object for `toJSON`.
-    if (typeof field === "string" && field !== "toJSON" && !(field in prototype)) onMiss?.(field);
-    return Reflect.get(prototype, field, standIn);
+    if (typeof field === "string" && field !== "toJSON" && !(field in state)) onMiss?.(field);
+    return Reflect.get(state, field);
   },
-});
+};
 
-/** A copy of the state for `FieldWatch.probe`. */
-export const standInFor = <State extends Data>(state: State): State =>
-  hasFields(state) ? (Object.setPrototypeOf(Object.assign({}, state), standInPrototype) as State) : state;
-
-/** A live view of a world, with stand-ins for its states. */
-export class StandInWorld implements World {
-  constructor(private readonly world: World) {}
-
-  get nodes(): World["nodes"] {
-    return this.world.nodes;
-  }
-
-  get messages(): World["messages"] {
-    return this.world.messages;
-  }
-
-  get history(): World["history"] {
-    return this.world.history;
-  }
-
-  state(node: string): Data {
-    return standInFor<Data>(this.world.state(node));
-  }
-
-  saved(node: string): Data {
-    return this.world.saved(node);
-  }
+/** The state as a property gets it: a stand-in during `FieldWatch.watch`, and otherwise the state itself. */
+export function watchable<State extends Data>(state: State): State {
+  if (onMiss === undefined || !hasFields(state)) return state;
+  if (!standIns.has(state)) standIns.set(state, new Proxy(state, reportMisses));
+  return standIns.get(state) as State;
 }
 
 export class FieldWatch {
   private readonly present = new Set<string>();
   /** The properties that have read each field that no state has had so far. */
   private readonly readersByAbsentField = new Map<string, Set<string>>();
-  private readonly mayWatchByProperty = new Map<object, boolean>();
+  /** The properties that clone a state, and so cannot be given stand-ins. */
+  private readonly unwatched = new Set<string>();
 
   /** Whether a property has read a field that no state has had so far. */
   get hasAbsent(): boolean {
@@ -116,26 +90,32 @@ export class FieldWatch {
     return { absent, present: [...this.present] };
   }
 
-  /** Repeats a property on stand-ins, only to see what it reads. */
-  probe<Argument>(property: Predicate<Argument>, standIn: Argument): void {
-    if (!this.mayWatch(property)) return;
-    onMiss = (field) => this.noteMiss(property.name, field);
+  /** Makes a call of the named property, and notes the absent fields that it reads. */
+  watch<Result>(property: string, call: () => Result): Result {
+    if (this.unwatched.has(property)) return call();
+    onMiss = (field) => this.noteMiss(property, field);
     try {
-      property.holds(standIn);
-    } catch {
-      // Verdicts and errors come from the real states.
+      return call();
+    } catch (error) {
+      if (!/DataCloneError|could not be cloned/.test(String(error))) throw error;
+    } finally {
+      onMiss = undefined;
     }
-    onMiss = undefined;
+    // structuredClone refuses a proxy, which has cut the call short.
+    this.unwatched.add(property);
+    return call();
   }
 
-  /** A property that writes to an outer variable may count or collect states, so it must not be repeated. */
-  private mayWatch(property: Predicate<never>): boolean {
-    let mayWatch = this.mayWatchByProperty.get(property);
-    if (mayWatch === undefined) {
-      mayWatch = readFunction(property.holds).outside.length === 0;
-      this.mayWatchByProperty.set(property, mayWatch);
-    }
-    return mayWatch;
+  /** Wraps a property for a search, so that about 700 of a million calls are watched, most of them early. */
+  sampled<Argument, Result>(property: string, judge: (argument: Argument) => Result): (argument: Argument) => Result {
+    const watched = (argument: Argument): Result => this.watch(property, () => judge(argument));
+    let callCount = 0;
+    let nextWatched = 0;
+    return (argument) => {
+      if (callCount++ !== nextWatched) return judge(argument);
+      nextWatched = nextSampled(nextWatched, 64);
+      return watched(argument);
+    };
   }
 
   /** Records that a state with these fields exists. */

@@ -122,10 +122,10 @@ function remarksOnFields(protocol: AnyProtocol): readonly string[] {
 
 /** Warns of properties that ignore their argument, and so check nothing about the system. */
 export function remarksOnProperties(
-  properties: readonly { readonly name: string; holds(world: never): unknown }[],
+  properties: readonly { readonly name: string; readonly step?: object; holds(world: never): unknown }[],
 ): readonly string[] {
   return properties
-    .filter(({ holds }) => readFunction(holds).ignoresArguments)
+    .filter(({ holds, step }) => !step && readFunction(holds).ignoresArguments)
     .map(
       ({ name }) =>
         `The property "${name}" does not look at its argument, so it says nothing about the state that is checked. ` +

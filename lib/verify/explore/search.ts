@@ -140,7 +140,6 @@ export class Search implements Visitor {
     this.finished = true;
     if (this.stop !== "violation") this.checkGoals();
     this.isInFinalChecks = true;
-    this.subject.watchFields(this.distinct);
     // Repeat a sample of handler calls to detect non-determinism, then look for data hidden outside the states.
     this.subject.checkSamples();
     if (this.stop === undefined) this.subject.checkHiddenState();

@@ -1,6 +1,7 @@
 /** A property that reads a field which no state has gets a warning, however it is checked. */
+import { isDeepStrictEqual } from "node:util";
 import { describe, expect, test } from "vitest";
-import { always } from "../../../lib/protocol";
+import { always, everyStep } from "../../../lib/protocol";
 import type { Property, Protocol } from "../../../lib/protocol";
 import { checkSeeds } from "../../../lib/seeds";
 import { simulate } from "../../../lib/sim";
@@ -46,7 +47,9 @@ describe.each([
   });
 
   test("lists the fields if none is near", () => {
-    expect(check(claim(({ leader }) => leader !== 3)).remarks.join()).toContain("The fields are count, rare.");
+    expect(check(claim(({ leader }) => leader !== 3)).remarks.join()).toContain(
+      "may never have been set. The fields are count, rare.",
+    );
   });
 
   test("notices a field that is read only late in a run", () => {
@@ -55,6 +58,30 @@ describe.each([
 
   test("accepts a field that only one state has", () => {
     expect(check(claim((state) => state["rare"] !== 2)).remarks).toEqual([]);
+  });
+
+  test("calls a property once in each state, and still watches one that counts its calls", () => {
+    const seen: unknown[] = [];
+    const record = (state: Counts): boolean => seen.push(state["cuont"]) > 0;
+    const result = check(claim(record));
+    expect(seen).toHaveLength(201 * ("total" in result ? result.total : 1));
+    expect(result.remarks).toEqual([warning]);
+  });
+
+  test("watches what a property of steps reads", () => {
+    expect(
+      check([
+        everyStep(
+          "claim",
+          (state: Counts) => state["cuont"],
+          (before, after) => after > before,
+        ),
+      ]).remarks,
+    ).toEqual([warning]);
+  });
+
+  test("shows a property nothing but plain data", () => {
+    expect(check(claim((state) => isDeepStrictEqual(state, { ...state }))).violation).toBeUndefined();
   });
 
   test("lets a property serialise a state", () => {

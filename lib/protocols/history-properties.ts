@@ -10,6 +10,7 @@ import type { Data, NodeId, Operation, Property, World } from "../protocol";
 import { checkLinearizable } from "../verify/history/linearizable";
 import type { HistoryModel } from "../verify/history/model";
 import { models } from "../verify/history/models";
+import { cacheKeyOf } from "../verify/history/property";
 import { compareAndSetKinds } from "../verify/history/register";
 
 type Verdict = ReturnType<NonNullable<Property["atEnd"]>>;
@@ -31,10 +32,26 @@ export function namedIn({ replicas, standIns = [], clients }: StoreNodes): Belon
   return (node) => names.has(node);
 }
 
+const maxCachedOperations = 30;
+const maxCachedHistories = 2000;
+
+/** Remembers the verdicts on short histories, which shrinking replays thousands of times. */
+function cached(judge: (history: History) => Verdict): (history: History) => Verdict {
+  const verdicts = new Map<string, Verdict>();
+  return (history) => {
+    if (history.length > maxCachedOperations) return judge(history);
+    if (verdicts.size >= maxCachedHistories) verdicts.clear();
+    const key = cacheKeyOf(history);
+    if (!verdicts.has(key)) verdicts.set(key, judge(history));
+    return verdicts.get(key)!;
+  };
+}
+
 /** A property that depends only on the history, and that only an operation's return can break. */
 export function ofHistory(name: string, belongs: Belongs, judge: (history: History) => Verdict): Property {
   // The states of a search share their histories, and a replay has one that grows in place.
   const verdicts = new WeakMap<History, { readonly returns: number; readonly verdict: Verdict }>();
+  const verdictOn = cached(judge);
   function atEnd(world: World): Verdict {
     const { history } = world;
     let returns = 0;
@@ -44,7 +61,9 @@ export function ofHistory(name: string, belongs: Belongs, judge: (history: Histo
     if (known?.returns === returns) return known.verdict;
     const nodes = new Set([...world.nodes, ...history.map(({ client }) => client)]);
     const isAlone = [...nodes].every((node) => belongs(node, world));
-    const verdict = isAlone ? judge(history) : { undecided: "the system has more than this store and its own clients" };
+    const verdict = isAlone
+      ? verdictOn(history)
+      : { undecided: "the system has more than this store and its own clients" };
     verdicts.set(history, { returns, verdict });
     return verdict;
   }

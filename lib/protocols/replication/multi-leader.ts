@@ -13,7 +13,7 @@
  * DeCandia et al., "Dynamo", SOSP 2007, section 4.4; the anti-entropy: Demers et al. 1987, section 1.3. Simplified: one
  * register; a replica sends everything that it holds, to all others, as long as there is news.
  */
-import { ownField } from "../../model/data";
+import { ownField, thawedCopy } from "../../model/data";
 import { replaceRules } from "../../options/errors";
 import { always, canAlwaysReach, everyStep, sometimes } from "../../protocol";
 import type { Data, NodeId, Out, Property, Protocol, World } from "../../protocol";
@@ -144,6 +144,7 @@ export function multiLeaderWith(
     const safety = [
       quietMeansEqual,
       somethingIsStored,
+      ...listedLast(mergingHelps(config)),
       ...(keepsAll ? listedLast(siblingsAreKept) : []),
       // A merge of the caller's own may combine two values into a new one.
       ...(replaced.merge ? [] : listedLast(readsAreWritten(config, keepsAll))),
@@ -352,6 +353,22 @@ const siblingsAreKept: Property = everyStep(
     return !lost || `${node} has dropped ${JSON.stringify(lost.value)}, which none of its versions has seen`;
   },
 );
+
+/** Replicas that differ for ever keep sending, so `quietMeansEqual` alone would never judge them. */
+function mergingHelps({ rules }: Config): Property {
+  const ignores = (mine: LeaderState, theirs: LeaderState): boolean =>
+    isSameSet(rules.merge(thawedCopy(mine.versions), theirs.versions), mine.versions);
+  return always<MultiLeaderState>("of two replicas that differ, one learns from the other", (world) => {
+    const leaders = leadersOf(world);
+    for (const [index, left] of leaders.entries()) {
+      for (const right of leaders.slice(index + 1)) {
+        if (isSameSet(left.versions, right.versions) || !ignores(left, right) || !ignores(right, left)) continue;
+        return `${left.self} and ${right.self} hold different versions, and a merge changes neither`;
+      }
+    }
+    return true;
+  });
+}
 
 /** Convergence: when no messages or unacknowledged versions are left, all running replicas are equal. */
 export const quietMeansEqual: Property = always<MultiLeaderState>(

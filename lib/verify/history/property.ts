@@ -56,7 +56,7 @@ function propertyNameOf(model: HistoryModel | undefined): string {
 }
 
 /** A cache key that is equal for histories that differ only in their times. */
-function cacheKeyOf(history: readonly Operation[]): string {
+export function cacheKeyOf(history: readonly Operation[]): string {
   // `codes` is the order of calls and returns; `after` orders a client's operations that meet at the same time.
   const { codes, after } = eventsOf(history, [...history.keys()]);
   const calls = history.map(({ client, operation, result }) => canonical([client, operation, result ?? null]));

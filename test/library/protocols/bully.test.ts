@@ -56,7 +56,7 @@ describe("the bully election (Garcia-Molina 1982)", () => {
 
   test("in synchronous time three nodes that come to rest agree, whoever crashes", () => {
     const verdict = explore({ protocol: bully({ members: 3 }), faults: { crashes: 1 } });
-    expect(verdict.verdicts.map(({ outcome }) => outcome)).toEqual(["held", "held", "held"]);
+    expect(verdict.verdicts.map(({ outcome }) => outcome)).toEqual(["held", "held", "held", "held"]);
     expect(verdict.distinct).toMatchInlineSnapshot(`297`);
     const four = explore({ protocol: bully({ members: 4 }), network: "ordered", faults: { crashes: 2 } });
     expect([four.holds, four.complete]).toEqual([true, true]);

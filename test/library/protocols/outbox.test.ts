@@ -75,7 +75,10 @@ describe("broken twins, and the shortest run that catches each", () => {
   ];
 
   test.each(twins)("a service that $name", ({ name, rules, caughtBy }) => {
-    const found = everything(outboxWith(rules)({ orders: 1 }));
+    const protocol = outboxWith(rules)({ orders: 1 });
+    const { safety, liveness } = protocol.contract!;
+    const properties = [...safety, ...liveness].filter((claim) => claim.name === caughtBy);
+    const found = explore({ protocol, properties, network: "persistent", faults: { crashes: 1, restarts: 1 } });
     expect(found.counterexample?.property).toBe(caughtBy);
     expectTrace(found.counterexample!.trace, `outbox-of-one-that-${name.replaceAll(/[^a-z]+/g, "-")}`);
   });
@@ -92,7 +95,7 @@ describe("broken twins, and the shortest run that catches each", () => {
     });
     // On a network that keeps messages for ever the lost one would come again: here each arrives once.
     const conditions = { time: "synchronous", faults: { crashes: 1, restarts: 1 } } as const;
-    const found = explore({ protocol: hasty({ orders: 1 }), ...conditions });
+    const found = explore({ protocol: hasty({ orders: 1 }), properties: outbox().contract!.liveness, ...conditions });
     expect(found.counterexample?.property).toBe("every placed order is packed");
     expectTrace(found.counterexample!.trace, "outbox-of-one-that-confirms-before-it-saves");
     expect(explore({ protocol: outbox({ orders: 1 }), ...conditions }).holds).toBe(true);

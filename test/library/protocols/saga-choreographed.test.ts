@@ -76,7 +76,8 @@ describe("broken twins, and the shortest run that catches each", () => {
     };
     // On a network that keeps messages for ever the lost event would come again: here each arrives once.
     const conditions = { time: "synchronous", faults: { crashes: 1, restarts: 1 } } as const;
-    const found = explore({ protocol: sagaChoreographedWith(hasty)(restless), ...conditions });
+    const protocol = sagaChoreographedWith(hasty)(restless);
+    const found = explore({ protocol, properties: protocol.contract!.liveness, ...conditions });
     expect(found.counterexample?.property).toBe("every order is completed or fully compensated");
     expectTrace(found.counterexample!.trace, "saga-choreographed-that-confirms-before-it-saves");
     expect(explore({ protocol: sagaChoreographed(restless), ...conditions }).holds).toBe(true);

@@ -68,9 +68,10 @@ export function claimsOf(protocol: object): readonly Property[] {
 
 /** What can always be reached must have been reached after a long calm. */
 function oraclesOfCard(claims: readonly Property[], isCostly = false): Oracle[] {
-  return claims.flatMap(({ kind, name, holds }): Oracle[] => {
+  return claims.flatMap(({ kind, name, holds, step, atEnd }): Oracle[] => {
     const ask = ({ world }: Seen): true | string => holds(world) || `not so: ${name}`;
-    if (kind === "sometimes") return [];
+    // The simulation judges these itself.
+    if (kind === "sometimes" || step || atEnd) return [];
     if (kind === "canAlwaysReach") return [{ name: "the card's liveness", when: "goal", judge: ask }];
     let events = 0;
     return [
@@ -121,6 +122,7 @@ export function judge(subject: Subject, seed: number, only?: string): Verdict {
       always("the world is seen", (world) => (seen.world = world) !== undefined),
       ...asked("always").map((oracle) => always(oracle.name, () => oracle.judge(seen))),
       ...claims.filter(({ kind }) => kind === "sometimes"),
+      ...claims.filter(({ step, atEnd }) => only === undefined && (step ?? atEnd)),
     ],
     until: () =>
       trial.endsEarly === true && live.nowMs > attack.untilMs && goals.every((goal) => goal.judge(seen) === true),

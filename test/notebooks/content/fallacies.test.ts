@@ -4,13 +4,16 @@ import { drop } from "distlab";
 import { transformSync } from "esbuild";
 import { expect, test } from "vitest";
 import { mainPathOf } from "../../../app/notebook/deeper";
+import { dependents } from "../../../app/notebook/dependencies/analysis";
 import { readNotebook } from "../../../app/notebook/notebook";
+import { codeCellsOf } from "../../../app/page/model/cell-code";
 import { evaluate } from "../../support/evaluate";
 
 type Replacement = readonly [before: string, after: string];
 
 const path = new URL("../../../notebooks/02-eight-fallacies.ipynb", import.meta.url);
-const definitions = mainPathOf(readNotebook(JSON.parse(readFileSync(path, "utf8"))).cells)
+const notebook = readNotebook(JSON.parse(readFileSync(path, "utf8")));
+const definitions = mainPathOf(notebook.cells)
   .filter(({ kind, source }) => kind === "code" && !/^(?:show|predict|simulate|console|await)\b/m.test(source))
   .map(({ source }) => source.replace(/^(?:import |test\(|testAll\().*/gm, ""));
 
@@ -51,7 +54,7 @@ test.each([
   expect(checkoutOf(versions[condition - 1]!)(condition, control)).toMatch(/^✓/);
 });
 
-const lookUp = 'yield* retry(till, () => dns.lookUp({ name: "warehouse" }))';
+const lookUp = 'yield* retry(till, () => till.lookUp("warehouse"))';
 const batch = "yield* retry(till, () => warehouse.items(query))";
 const oneItem = "retry(till, () => warehouse.item({ name, fields: query.fields }))";
 
@@ -89,4 +92,8 @@ test("on the slow link, the sale fails only with both the batch and the timeout"
   expect(checkoutOf("batched")(3)).toContain("No answer");
   expect(checkoutOf("shipsOnce")(3)).toContain("takes 4.1 s");
   expect(checkoutOf("batched", ["retry(till, () => warehouse.items", "(warehouse.items"])(3)).toContain("takes 3.3 s");
+});
+
+test.each(["ship-once", "pinned", "data-bill", "cached"])("the page need not run %s again for the last table", (id) => {
+  expect(dependents(codeCellsOf(notebook), id)).not.toContain("repaired");
 });

@@ -7,6 +7,7 @@ import { ownField } from "../model/data";
 import type { Data, Envelope, Millis, NodeId, Operation, World } from "../protocol";
 import { Cluster } from "../sim/cluster";
 import { Properties, SimulatedWorld } from "../sim/properties";
+import type { BrokenProperty } from "../sim/properties";
 import { Recording } from "../sim/recording";
 import type { Scheduler, StepCrash } from "../sim/scheduler";
 import type { HandlerError } from "../step";
@@ -26,6 +27,9 @@ interface ReplayOptions {
   /** Whether the trace is recorded. Default true. */
   readonly trace?: boolean;
 }
+
+/** A longer history is too costly to judge after every move. */
+const maxWatchedOperations = 30;
 
 export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   /** The number of the move that is being played; 0 while the nodes boot. */
@@ -199,7 +203,16 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
   }
 
   private checkProperties(node?: NodeId): void {
-    const violation = this.isOver ? undefined : (this.properties.judge() ?? this.properties.judgeHistory());
+    if (!this.isOver) this.endWith(this.properties.judge(), node);
+    if (this.history.length <= maxWatchedOperations) this.judgeHistory(node);
+  }
+
+  /** Judges the claims about the history. Call it after the last move, since no move does that for a long history. */
+  judgeHistory(node?: NodeId): void {
+    if (!this.isOver) this.endWith(this.properties.judgeHistory(), node);
+  }
+
+  private endWith(violation: BrokenProperty | undefined, node: NodeId | undefined): void {
     if (!violation) return;
     const { property: name, what: sentence } = violation;
     const nodeField = node === undefined ? {} : { node };

@@ -62,6 +62,7 @@ export class ScheduledRun implements Traced {
       return step;
     });
     this.#steps = steps;
+    replay.judgeHistory();
     if (deadlock) replay.endInDeadlock(deadlock);
     this.trace = traceOf(replay, schedule.moves, caption);
     this.protocols = participants.protocols;

@@ -76,6 +76,7 @@ export class Referee {
   judge(trial: Trial, maxWeight: number): FailingSchedule | undefined {
     const { original, work: budget, conditions } = this;
     const { replay } = trial;
+    replay.judgeHistory();
     // `isInTime`: the order of the moves satisfies the timing constraints.
     const isCandidate = (conditions.wrongOf ?? replay.wrong) && weightOf(trial.played) <= maxWeight && replay.isInTime;
     const failure = !isCandidate ? undefined : conditions.wrongOf ? conditions.wrongOf(trial) : replay.wrong;

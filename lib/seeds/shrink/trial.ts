@@ -104,6 +104,7 @@ export function reproduceFailure(
   const trial = new Trial(participants, start);
   const { replay } = trial;
   for (const line of lines) if (!replay.wrong) trial.follow(line);
+  replay.judgeHistory();
   return replay.wrong && replay.isInTime ? { start, lines: trial.lines(), wrong: replay.wrong } : undefined;
 }
 

@@ -9,7 +9,17 @@ import {
   playSchedule,
   primaryBackup,
 } from "distlab";
-import { raft, raftSafety, raftWith, safetyOf, simulate, twoPhaseCommit, withClients, withoutGuards } from "distlab";
+import {
+  raft,
+  raftSafety,
+  raftWith,
+  safetyOf,
+  shrinkRun,
+  simulate,
+  twoPhaseCommit,
+  withClients,
+  withoutGuards,
+} from "distlab";
 import type { AnyProtocol, Property } from "distlab";
 import { describe, expect, test } from "vitest";
 import { schedule as figureEight } from "../../../solutions/15-raft-log/figure-eight";
@@ -78,9 +88,10 @@ function underContract(nodes: object) {
 }
 
 describe("a claim about the history", () => {
-  const storesNothing = abdRegisterWith({
+  const forgetful = abdRegisterWith({
     store: (_state, { operation }, client, out) => out.send(client, { kind: "StoreReply", operation }),
-  })(writeAndRead);
+  });
+  const storesNothing = forgetful(writeAndRead);
 
   test("is judged once in a simulation, and is a remark if it is undecided", () => {
     const lengths: number[] = [];
@@ -99,7 +110,14 @@ describe("a claim about the history", () => {
     expect(run.remarks).toEqual(['The property "hard" is undecided: too many orders.']);
   });
 
-  test("fails a seed, whose run is shrunk", () => {
+  test("is judged at the end of a long replay", () => {
+    const [write, read] = writeAndRead.clients.Ann;
+    const protocol = forgetful({ replicas: 1, clients: { Ann: [...Array.from({ length: 40 }, () => write), read] } });
+    const { schedule } = shrinkRun({ protocol }, { movesMax: 0 })!;
+    expect(playSchedule({ protocol }, schedule).property).toBe("linearizable as a register");
+  });
+
+  test("fails a seed, whose run is shrunk", { tags: "long" }, () => {
     const { smallest } = checkSeeds({ seeds: 1, run: () => ({ protocol: storesNothing }) });
     expect(smallest?.property).toBe("linearizable as a register");
     // Two operations of two phases, each with two requests and two replies.

@@ -1,5 +1,5 @@
 /** How searches, simulations and replays alike judge a property's `step` and `atEnd`. */
-import { equalData } from "../model/data";
+import { equalData } from "../model/equal-data";
 import type { Data, NodeId, Property, World } from "../protocol";
 
 /** Judges one step of a node by the values that were read before and after it. */

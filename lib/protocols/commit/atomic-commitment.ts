@@ -110,16 +110,15 @@ export function commitIsUnanimous(participants: readonly NodeId[], votes: Votes)
 /** What shows that a participant has not voted yes, if anything. */
 function objectionOf(world: CommitWorld, participant: NodeId, votes: Votes): string | undefined {
   const phase = phaseOf(world, participant);
-  if (phase === "working") {
-    // Three-phase commit saves no vote, so a participant without a log may have voted before a crash.
-    const isUnasked = world.messages.some(({ to, message }) => to === participant && message?.kind === "CanCommit");
-    if (isUnasked || world.saved(participant) !== null) return "has not voted";
-  }
+  const votesInFlight = () =>
+    world.messages.filter(({ from, message }) => from === participant && message?.kind === "Vote");
+  // A participant without a log, as in three-phase commit, may have voted before a crash.
+  if (phase === "working" && world.saved(participant) !== null && votesInFlight().length === 0) return "has not voted";
   const intention = intentionOf(votes, participant);
   if (intention === "no" || phase === "aborted") return "cannot commit";
   // Once a participant knows more than its own vote, its answer to a repeated request no longer counts.
   if (intention === "yes" || (phase !== "prepared" && phase !== "uncertain")) return undefined;
-  const sent = world.messages.filter(({ from, message }) => from === participant && message?.kind === "Vote");
+  const sent = votesInFlight();
   return sent.length > 0 && sent.every(({ message }) => !message?.yes) ? "has voted no" : undefined;
 }
 

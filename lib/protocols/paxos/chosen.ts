@@ -5,7 +5,7 @@
  *
  * Source: Lamport, "Paxos made simple", 2001, sections 2.1 and 2.2.
  */
-import { equalData } from "../../model/data";
+import { equalData } from "../../model/equal-data";
 import { always } from "../../protocol";
 import type { Data, NodeId, Property, World } from "../../protocol";
 

@@ -5,7 +5,8 @@
  * cached until one of the two changes.
  */
 import { checkGiven } from "../../options/errors";
-import { equalData, sameData } from "../../model/data";
+import { sameData } from "../../model/data";
+import { equalData } from "../../model/equal-data";
 import { always, canAlwaysReach, everyStep, sometimes } from "../../protocol";
 import type { NodeId, Property, World } from "../../protocol";
 import { entryAt, lastIndex } from "../../structures/log";

@@ -229,8 +229,8 @@ export function withLeases(Base: typeof WithReadIndex) {
     }
 
     override requestVote(request: RequestVote, candidate: NodeId): void {
-      const { state, out } = this;
-      if (out.guard("refuses votes while a leader may hold a lease", this.mayVote()))
+      const { state, out, config } = this;
+      if (config.reads !== "lease" || out.guard("refuses votes while a leader may hold a lease", this.mayVote()))
         super.requestVote(request, candidate);
       else out.send(candidate, { kind: "RequestVoteReply", term: state.currentTerm, voteGranted: false });
     }

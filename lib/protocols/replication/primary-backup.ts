@@ -22,7 +22,7 @@
  * nobody else for the same again, so that a copy arrives where the request did. Where clients do, the memory has to
  * travel with the log (`raft`).
  */
-import { equalData } from "../../model/data";
+import { equalData } from "../../model/equal-data";
 import { always, sometimes } from "../../protocol";
 import type { Data, Millis, NodeId, Out, Property, Protocol, World } from "../../protocol";
 import { countOf } from "../../structures/record";

@@ -35,7 +35,7 @@ test("as it is, the card holds, and the switches are its assumptions and the pro
 
 test("without a rule, it shows the shortest run that goes wrong", () => {
   const run = lastWith({ "Rule switched off": "commits only if all have voted yes" });
-  expect(run).toContain("C has committed, but P2 has aborted");
+  expect(run).toContain("C has committed, but P2 has not voted");
   expect(run).toContain("Yet it has no vote from P2");
 });
 

@@ -70,7 +70,7 @@ const commit: readonly Twin[] = [
   [
     unanimous,
     "a precommit without all votes",
-    lib.threePhaseCommit(),
+    lib.threePhaseCommit({ votes: { P2: "no" } }),
     without("precommits only if all have voted yes", late),
   ],
   [

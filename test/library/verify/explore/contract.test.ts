@@ -78,7 +78,7 @@ describe("knockOut", () => {
     const report = knockOut({ protocol, network: "persistent", faults: { crashes: 1, restarts: 1 } });
     expect(report.intact.holds).toBe(true);
     expect(report.without.map(({ guard, exploration }) => [guard, exploration.counterexample?.steps])).toEqual([
-      ["commits only if all have voted yes", 3],
+      ["commits only if all have voted yes", 2],
       ["never changes a decision", undefined],
       ["remembers a commit until all have acknowledged it", undefined],
       ["save", 7],
@@ -101,7 +101,8 @@ describe("knockOut", () => {
     const protocol = twoPhaseCommit({ votes: "either" });
     const options = { protocol, network: "persistent" as const, faults: { crashes: 1, restarts: 1 } };
     const guards = ["commits only if all have voted yes", "save"];
-    for (const { exploration } of knockOut({ ...options, guards }).without) {
+    const properties = protocol.contract!.safety.slice(0, 1);
+    for (const { exploration } of knockOut({ ...options, guards, properties }).without) {
       const run = exploration.counterexample!;
       const last = (node: string): unknown => snapshots(run).findLast((snapshot) => snapshot.node === node)?.state;
       expect(last("C")).toMatchObject({ phase: "commit" });

@@ -21,24 +21,25 @@ test("each verdict has its colour and its own run, also for the receiver of a li
     [right, wrong].map((one) => one.evaluate((it) => it.ownerDocument.defaultView.getComputedStyle(it).color)),
   );
   expect(colours).toEqual(["rgb(31, 122, 77)", "rgb(179, 38, 30)"]);
-  await right.click();
-  await poll(() => playerIn(cell).textContent()).toContain("save count 1");
-  expectOnce(await playerIn(cell).textContent()).not.toContain("save count 2");
-  await wrong.dblclick();
-  await poll(() => playerIn(cell).textContent()).toContain("save count 2");
+  await wrong.click();
+  await poll(() => cell.locator(".dln-all").textContent()).toContain("sends “save count 2” to db");
+  await right.dblclick();
+  await poll(() => playerIn(cell).textContent()).not.toContain("save count 2");
+  expectOnce(await playerIn(cell).textContent()).toContain("save count 1");
   await change(cell, "db crashes");
 
   const other = await opened(await copied(page, button(await openMore(cell), "Copy link")));
   await button(other, "Run").click();
   expectOnce(await seen(stageOf(other))).toEqual(await seen(cell));
-  await poll(() => button(stageOf(other), /^db.save/).getAttribute("aria-pressed")).toBe("true");
+  await poll(() => button(stageOf(other), /^db.load/).getAttribute("aria-pressed")).toBe("true");
 });
 
-const hastyVoters = `import { explore, raftLogWith, raftSafety, show, verdictTable } from "distlab";
+const hastyVoters = `import { explore, raftLogWith, raftSafety, show, verdict } from "distlab";
 const protocol = raftLogWith({ isUpToDate: () => true })({ members: 3, firstLeader: "A" });
-show(verdictTable(explore({ protocol, properties: raftSafety, network: "ordered", firings: 1 })));`;
+const found = explore({ protocol, properties: raftSafety, network: "ordered", firings: 1 });
+show(verdict(found.holds, { text: "breaks a guarantee", run: found.counterexample }));`;
 
-test("a ✗ of an edited Raft opens narrated with its logs, and has the details", { timeout: 240_000 }, async () => {
+test("a lone ✗ of an edited Raft opens narrated, with its logs and the details", { timeout: 240_000 }, async () => {
   const { page } = await open(sender, server, "");
   await page.getByLabel("Title of the new notebook").fill("Hasty voters");
   await button(page, "New notebook").click();

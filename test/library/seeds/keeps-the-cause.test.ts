@@ -4,9 +4,9 @@ import { shrinkRun, toSimulation } from "distlab";
 import type { Fault, Out, Protocol } from "distlab";
 import { expect, test } from "vitest";
 
-type Node = Protocol<{ count: number }, string, string>;
+type Node = Protocol<{ count: number }, string, string, string>;
 
-function beat(out: Out<string, string, null>): void {
+function beat(out: Out<string, string, string>): void {
   out.send("B", "beat");
   out.setTimer("beat", [100, 100]);
 }
@@ -82,12 +82,7 @@ test("a crash does not excuse a timer that was overdue before it", () => {
   // B reports its timeout to P, which must hear of it before it crashes.
   const reporting: Node = { ...B, onTimer: (_state, _timer, out) => out.send("P", "report") };
   const protocol = {
-    P: { ...counting, onMessage: (_state, _message, _from, out) => out.save("heard") } as Protocol<
-      { count: number },
-      string,
-      string,
-      string
-    >,
+    P: { ...counting, onMessage: (_state, _message, _from, out) => out.save("heard") } satisfies Node,
     B: reporting,
   };
   const survives = always("P survives the report", (world) => world.state("P") !== null || world.saved("P") === null);

@@ -52,6 +52,8 @@ function diagramHeightOf(model: unknown): number {
 export interface ChangeableRun {
   readonly player: string;
   readonly whatIf: WhatIf;
+  /** Whether the output has other runs too, whose players' views and places this one must not take over. */
+  readonly hasSiblings?: boolean;
 }
 
 interface Properties {
@@ -154,7 +156,7 @@ function usePlayer(
   const [playerOrStatus, setPlayerOrStatus] = useState<PagePlayer | "waiting" | "failed">("waiting");
   const restoreScroll = useRef<() => void>(undefined);
   const localStates = useRef(new Map<string, SavedPlayerState>());
-  const { player = "", whatIf } = run ?? {};
+  const { player = "", whatIf, hasSiblings } = run ?? {};
   useLayoutEffect(() => {
     whatIf?.setRun(player, isNarrated(value) ? (value as PlayerModel) : undefined);
     if (!isNear || isPrerendering) return;
@@ -185,7 +187,8 @@ function usePlayer(
       // A what-if request may rerun the cell, which gives the same run another name. The key "" has the latest state.
       const hasWhatIfRequest =
         whatIf && (whatIf.isBusy || whatIf.commands.peek().length > 0 || whatIf.offer.peek() !== null);
-      const savedState = savedStates.get(player) ?? (hasWhatIfRequest ? savedStates.get("") : undefined);
+      const savedState =
+        savedStates.get(player) ?? (hasWhatIfRequest && !hasSiblings ? savedStates.get("") : undefined);
       mounted = new playerModule.PagePlayer(mountPoint, model, hooks, savedState);
       setPlayerOrStatus(mounted);
     };

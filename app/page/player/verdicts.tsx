@@ -146,7 +146,11 @@ function PlayableTable({ value, whatIf }: { value: VerdictTableData; whatIf: Wha
       ))}
       {activeRun && model ? (
         <EagerRenderContext.Provider value>
-          <PlayerOutput key={activeRun.name} value={model} run={{ player: activeRun.name, whatIf }} />
+          <PlayerOutput
+            key={activeRun.name}
+            value={model}
+            run={{ player: activeRun.name, whatIf, hasSiblings: runs.length > 1 }}
+          />
         </EagerRenderContext.Provider>
       ) : runs.length === 0 || isAlone ? null : (
         <p class="verdicts-invitation">Click an underlined verdict to play its run.</p>

@@ -25,7 +25,8 @@ test("each verdict has its colour and its own run, also for the receiver of a li
   await poll(() => cell.locator(".dln-all").textContent()).toContain("sends “save count 2” to db");
   await right.dblclick();
   await poll(() => playerIn(cell).textContent()).not.toContain("save count 2");
-  expectOnce(await playerIn(cell).textContent()).toContain("save count 1");
+  await poll(() => playerIn(cell).textContent()).toContain("save count 1");
+  expectOnce(await cell.locator(".dln-all li").count()).toBe(0);
   await change(cell, "db crashes");
 
   const other = await opened(await copied(page, button(await openMore(cell), "Copy link")));

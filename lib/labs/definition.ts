@@ -87,9 +87,9 @@ export interface LabScene {
   readonly scores?: (run: Run) => readonly LabScore[];
   /**
    * A run that exceeds these limits fails as a flood. Defaults: 5,000 messages or timers of the servers per second, and
-   * 20,000 events per server.
+   * 20,000 events per server. `shrinking` scales the work spent on shrinking a failure; default 1.
    */
-  readonly limits?: { readonly perSecond?: number; readonly events?: number };
+  readonly limits?: { readonly perSecond?: number; readonly events?: number; readonly shrinking?: number };
   /** Whether a correct solution could fail if faults were removed. Shrinking then reduces only the workload. */
   readonly needsAllFaults?: boolean;
   /** Whether the specification lets any message or timer be late while faults last. Runs then shrink further. */
@@ -180,6 +180,8 @@ export interface LabTrial {
   readonly runs: readonly [quick: number, thorough: number];
   /** Builds the nodes, faults and rules of the run for one seed. */
   readonly scene: (draw: LabDraw) => LabScene;
+  /** Whether a failed stage reports this trial's own verdict, and shows its run in preference. Default false. */
+  readonly isReportedSeparately?: boolean;
   /** Gives each run one long fault, at a message that the answer was seen to send or get. Default: none. */
   readonly longFaults?: LabLongFaults;
 }

@@ -20,8 +20,17 @@ function* decide(node: SequentialNode, order: string, proposal: "ship" | "cancel
   return yield* node.call<string>("db", { kind: "get", key });
 }
 
+/** False if the order was cancelled before any worker began it. No request can then be on its way, and none follows. */
+function* begin(node: SequentialNode, order: string): Steps<boolean> {
+  const begun = `begun/${order}`;
+  const expect = { [`decision/${order}`]: null };
+  if (yield* node.call<boolean>("db", { kind: "commit", expect, set: { [begun]: true } })) return true;
+  return (yield* node.call("db", { kind: "get", key: begun })) !== null;
+}
+
 /** A repeat gets the same answers from the services, so it takes the same path. */
 function* fulfil(node: SequentialNode, { order, amount }: Order): Steps<void> {
+  if (!(yield* begin(node, order))) return;
   const key = order;
   const held = (yield* node.call<string>("stock", { kind: "reserve", key, order })) === "held";
   const paid = held && (yield* callPay(node, { kind: "charge", key, order, amount })) === "paid";

@@ -100,7 +100,8 @@ export const counter: Challenge<Request> = {
         {
           ...crashTrialDefaults,
           title: "a server crashes when it saves after answering",
-          faults: crashBeforeLateSaves,
+          // A right answer never saves late, and would otherwise meet no fault.
+          faults: combineFaults(crashBeforeLateSaves, crashAll(0.9)),
         },
         { ...crashTrialDefaults, title: "the servers crash again and again", runs: [2, 5], faults: crashEvery(7) },
         {

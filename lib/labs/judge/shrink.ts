@@ -18,9 +18,9 @@ import { withFewerSeconds, withShorterPauses } from "./long-faults";
 import { deadlineOf, errorRule, play, prepareRun, simulationOf } from "./play";
 import type { Finding, JudgedRun, PreparedRun } from "./play";
 
-/** Scales a shrinking budget down for a run with more than twelve nodes, in which each step costs more. */
-const scaleBudget = (budget: number, { run }: JudgedRun): number =>
-  Math.round(budget * Math.min(1, 12 / run.nodes.length));
+/** Scales a shrinking budget down where each step costs more: with more than twelve nodes, or if the scene says so. */
+const scaleBudget = (budget: number, { run, scene }: JudgedRun): number =>
+  Math.round(budget * (scene.limits?.shrinking ?? 1) * Math.min(1, 12 / run.nodes.length));
 
 /** A shrinking budget in simulated events, so that the result is the same on every machine. */
 class EventBudget {

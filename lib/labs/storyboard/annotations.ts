@@ -84,6 +84,8 @@ export interface LabWords {
   readonly independentBy?: string | undefined;
   /** Changes a move's sentence. Undefined leaves the move out. */
   readonly retell?: (text: string, move: LabMove, step: LabStep) => string | undefined;
+  /** Of the moves that are told, the one to look at first. It gets a row of its own. Default: the last row. */
+  readonly opening?: (moves: readonly LabMove[]) => LabMove | undefined;
   /** A hint that follows from the moves of the failing run. */
   readonly hint?: (moves: readonly LabMove[]) => string | undefined;
 }

@@ -41,6 +41,8 @@ export function storyboardInWords(
       return text === undefined ? [] : { move, text: truncate(text, 200) };
     }),
   );
+  const openingMove = words.opening?.(told.map(({ move }) => move));
+  let opening: number | undefined;
   const frames: StoryFrame[] = [];
   const lastTasks = new Map<string, number>();
   for (const [index, { move, text, skipped }] of told.entries()) {
@@ -51,31 +53,34 @@ export function storyboardInWords(
     const action: StoryAction = { kind: kind === "crash" ? kind : "note", text, ...(origin && { origin }) };
     const isFault = kind === "crash" || kind === "restart";
     const isSameClient = previous && source.clients.has(node) && kindOf(previous.request) === kindOf(move.request);
+    const isApart = openingMove !== undefined && [move, previous].includes(openingMove as RunMove);
     const continues =
       (isSameClient && !skipped) ||
       (previous?.node === node && (previous.task === task || isFault) && !skipped && !move.lateAfter);
     const request = moves.find((other) => other.kind === "request" && other.task === task);
-    const isResumed = request && kind !== "request" && lastTasks.get(node) !== task;
+    const isResumed = request && kind !== "request" && (lastTasks.get(node) !== task || move === openingMove);
     lastTasks.set(node, task);
     const name = source.clients.has(node)
       ? node.startsWith("client")
         ? "A client"
         : `The ${node.replace(/\d+$/, "")}`
       : node;
-    const frame: Omit<StoryFrame, "event"> = continues
-      ? frames.pop()!
-      : {
-          step: frames.length + 1,
-          node,
-          title: isResumed ? `${name}, asked earlier to ${phraseOf(request, words)[0]}` : name,
-          actions: [],
-          cells: [],
-          isShort: true,
-          ...(skipped
-            ? { waits: [`${skipped} more moves like these`] }
-            : passedMs >= longMs && { when: `${timeText(passedMs)} later` }),
-        };
+    const frame: Omit<StoryFrame, "event"> =
+      continues && !isApart
+        ? frames.pop()!
+        : {
+            step: frames.length + 1,
+            node,
+            title: isResumed ? `${name}, asked earlier to ${phraseOf(request, words)[0]}` : name,
+            actions: [],
+            cells: [],
+            isShort: true,
+            ...(skipped
+              ? { waits: [`${skipped} more moves like these`] }
+              : passedMs >= longMs && { when: `${timeText(passedMs)} later` }),
+          };
     frames.push({ ...frame, event: origin?.[0] ?? source.frames.eventOf(step), actions: [...frame.actions, action] });
+    if (move === openingMove) opening = frame.step;
   }
   const hint = words.hint?.(moves);
   return {
@@ -84,6 +89,7 @@ export function storyboardInWords(
     columns: [],
     frames,
     isInWords: true,
+    ...(opening !== undefined && { opening }),
     ...(hint && { hint }),
   };
 }

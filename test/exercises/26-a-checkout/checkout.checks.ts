@@ -1,9 +1,10 @@
 /** Judges `26-a-checkout/checkout`: its stages, and the orders and faults of their runs. */
-import { crash, cutLinks, grading, linkFault, pause } from "distlab";
+import { crash, cutLinks, grading, holdLinks, linkFault, pause } from "distlab";
 import type { LabDraw, LabLongFaults, LabScene, LabTrial } from "distlab";
-import { forEveryOrder, orderStory, rules, slowAnswer, unanswered, unfinished, violation } from "../checkout-rules";
+import { forEveryOrder, rules, slowAnswer, unanswered, unfinished, violation } from "../checkout-rules";
 import { browserOf, customerFor, servicesFor } from "../checkout-services";
 import type { Doubt, OrderPlan } from "../checkout-services";
+import { orderStory } from "../checkout-story";
 import { interruptAtStep, randomFaults } from "../lab-faults";
 
 const calmAtMs = 2000;
@@ -172,6 +173,29 @@ const contended: LabTrial = {
   },
 };
 
+/**
+ * A crashes while its request is on a slow link, and B finds the order cancelled. If B only undoes the order, its undo
+ * comes first. The customer's `cancel` reaches A in some runs, and B in the others.
+ */
+const overtaken = (service: "stock" | "pay"): LabTrial => ({
+  title: `an order is cancelled while a crashed worker's request to ${service} is delayed`,
+  runs: [4, 12],
+  scene(draw) {
+    const cancelAfterMs = draw.random.pick([1400, 2100]);
+    const faults = [
+      crash("B", { atMs: 1, restartAtMs: 2400 }),
+      crash("A", { atMs: 2100 }),
+      holdLinks(["A"], [service], { atMs: 0, healAtMs: 4500 }),
+    ];
+    return {
+      ...shop(draw, 5, 1, unfinished, { cancelAfterMs, refusedBy: null, doubts: { charge: [], refund: [] } }),
+      calmAtMs: 4500,
+      minMs: 5000,
+      faults: (run) => faults.forEach((fault) => run.inject(fault)),
+    };
+  },
+});
+
 const ruleHints = {
   [rules.charge]: "Compare the entries at pay with the order. How would pay recognise a repeat?",
   [rules.parcel]: "Compare the keys of the two parcels. How would the carrier recognise a repeat?",
@@ -187,7 +211,7 @@ const ruleHints = {
 export default grading.lab({
   imports: ["sequential"],
   difference:
-    "The solution stores no progress: it repeats every step with the same key. A state machine in db makes fewer calls, and shows where each order is.",
+    "The solution stores only that an order has begun, and whether to ship or cancel it. It repeats every step with the same key. A state machine in db makes fewer calls, and shows where each order is.",
   stages: [
     {
       title: "Refusals",
@@ -247,6 +271,8 @@ export default grading.lab({
       hints: [
         "One worker wants to ship while the other wants to cancel. Which service can choose between them?",
         'Write "ship" or "cancel" to one row, only if it is empty, and obey what it then holds. Try "ship" after the payment. A cancelled order may still need a refund and a release.',
+        'An undo can overtake its request, which then takes effect after the answer "not found". If a request may have been sent, repeat it with the same key until its result is clear, and only then undo it.',
+        "A copy of `place` can arrive after the cancellation, so let it write only if the order is new.",
       ],
       trials: [
         onlyDatabase(5),
@@ -258,6 +284,8 @@ export default grading.lab({
         longFault(5, [0, 50], ["restart", "overtaken"]),
         manyTries(5, [0, 26], { refusedBy: null, cancelAfterMs: 100 }),
         contended,
+        overtaken("stock"),
+        overtaken("pay"),
       ],
     },
     {
@@ -268,6 +296,7 @@ export default grading.lab({
       hints: [
         "A webhook can reach the other worker, before your charge has returned. Where can its news wait?",
         'Store "paid" or "refused" in a row of its own before you reply, and let no other status overwrite it. A job whose charge is pending waits for that row.',
+        "Two webhooks can run at once, so reading the row before you write does not protect it. A pending charge cannot be refunded yet: wait for its result even if the order is cancelled.",
       ],
       trials: [
         healthy(6, [15, 80]),

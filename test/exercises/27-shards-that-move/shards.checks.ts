@@ -71,7 +71,8 @@ function cluster(moves: readonly Move[], tasks: readonly Task[]): LabScene {
     deadlineMs: 10_000,
     // The rules judge the clients' answers, and the goal is that the last of them has come.
     afterGoalMs: 0,
-    limits: { perSecond: 3000, events: 30_000 },
+    // Groups poll all the time, so shrinking takes far longer than finding the failure.
+    limits: { perSecond: 3000, events: 30_000, shrinking: 0.15 },
     costlySafety: rightAnswers(tasks),
     liveness: allAnswered(tasks, maps.at(-1)!),
     story: (problem) => shardStory(problem, tasks, maps),
@@ -87,6 +88,29 @@ const under = (title: string, runs: LabTrial["runs"], faultsOf: (random: Random)
   title,
   runs,
   scene: (draw) => ({ ...anyCluster(draw), isAsynchronous: true, faults: faultsOf(draw.random) }),
+});
+
+/** One pattern of moves, with an append to each moving shard before them, and many operations meanwhile. */
+const pattern = (title: string, ...changes: readonly ShardMap[]): LabTrial => ({
+  title,
+  runs: [4, 8],
+  isReportedSeparately: true,
+  scene({ random, shrinkable }) {
+    const gapMs = random.pick([60, 450]);
+    const firstAtMs = 100 + random.index(200);
+    const moves = changes.map((owners, place) => ({ atMs: firstAtMs + place * gapMs, owners }));
+    const used = Object.keys(changes[0]!);
+    const appends = used.map((shard, place) => ({
+      client: "ann",
+      atMs: 1,
+      shard,
+      key: `${shard}/x`,
+      token: `a${place + 1};`,
+    }));
+    const times = Array.from({ length: 12 * moves.length }, (_, place) => firstAtMs + 35 * place);
+    const tasks = [...appends, ...tasksAt(random, times, used, appends.length)];
+    return cluster(moves, shrinkable(withFinalReads(random, tasks, calmAtMs)));
+  },
 });
 
 /** A group that only forwards requests fails here. */
@@ -323,10 +347,15 @@ export default grading.lab({
       hints: [
         "Groups learn of a map at different times. Let the possession of a shard decide who serves it.",
         "Store a map number with each shard. When a later map names another owner, stop serving the shard, and send it there with that map's number.",
+        "If the new owner pulls instead, the old owner must stop serving the shard before it answers. In a swap, each group waits for the other, so it must give a shard away while it still waits for its own.",
+        "A shard can leave and return between two polls. Look at every map in order, and serve a shard that returns only when its newest values have arrived.",
       ],
       trials: [
         { title: "shards move, and nothing fails", runs: [8, 40], scene: anyCluster },
         { title: "the groups are cut off from each other after the moves", runs: [3, 10], scene: apart },
+        pattern("one shard moves", { s1: "B" }),
+        pattern("two groups swap shards", { s1: "B", s2: "A" }),
+        pattern("a shard moves and returns", { s1: "B" }, { s1: "A" }),
       ],
     },
     {

@@ -1,11 +1,14 @@
-/** The labs of chapters 26 and 27: nonsense gets a verdict. `npm run mutants` judges their wrong answers. */
+/** The labs of chapters 26 and 27: what a failure is told, even for nonsense. `npm run mutants` judges their wrong answers. */
 import { readFileSync } from "node:fs";
+import { relative } from "node:path";
 import { expect, test } from "vitest";
+import { variantsOf } from "../../../app/grade/mutants/examine";
+import { readMutant } from "../../../app/grade/mutants/read";
 import { grading, root } from "../answers/both-ways";
 
 const [checkout, shards] = ["26-a-checkout/checkout", "27-shards-that-move/shards"];
 
-async function failureOf(id: string, source: string) {
+async function failureOf(id: string, source: string, only?: string) {
   const { checks } = await grading.checkFile({
     root,
     id,
@@ -13,6 +16,7 @@ async function failureOf(id: string, source: string) {
     isQuick: true,
     types: false,
     drawings: "none",
+    ...(only && { only }),
   });
   return checks.find(({ evidence }) => evidence !== undefined);
 }
@@ -37,3 +41,47 @@ test.each([
   const stub = readFileSync(grading.exerciseFiles(root, id).stub, "utf8");
   expect((await failureOf(id, stub.replace(old, changed)))?.message).toMatch(sentence);
 });
+
+function failureOfMutant(id: string, name: string) {
+  const { source, caughtBy } = readMutant(root, id, name);
+  return failureOf(id, source, caughtBy);
+}
+
+test.each([
+  ["refund-not-retried", /^refunds .* → unknown$/, /never undone/],
+  ["undo-overtakes", /^releases .* → not found$/, /found nothing to undo/],
+  ["last-webhook-wins", /^stores payment.*: pending$/, /never undone/],
+])(
+  "the quick check of the checkout %s opens on the call that does the harm",
+  { tags: "long" },
+  async (name, call, hint) => {
+    const failure = (await failureOfMutant(checkout, name))!;
+    const { frames, opening } = failure.evidence!.storyboard!;
+    const { title, actions } = frames.find(({ step }) => step === opening)!;
+    expect(actions.map(({ text }) => text).join()).toMatch(call);
+    expect(title).toContain("asked earlier to");
+    expect(failure.hint).toMatch(hint);
+  },
+);
+
+test("the shards' first stage reports a move, a swap and a return separately", { tags: "long" }, async () => {
+  const solution = readFileSync(grading.exerciseFiles(root, shards).solution, "utf8");
+  const neverTakesBack = solution.replace("if (number <=", "if (first[shard] === node.self || number <=");
+  const { note, evidence } = (await failureOf(shards, neverTakesBack))!;
+  expect(note).toBe("✓ one shard moves · ✓ two groups swap shards · ✗ a shard moves and returns");
+  expect(evidence!.situation).toBe("a shard moves and returns");
+});
+
+const rightAnswers = grading
+  .exerciseIds(root)
+  .filter((id) => /^2[4-7]-/.test(id))
+  .flatMap((id) => [grading.exerciseFiles(root, id).solution, ...variantsOf(root, id)].map((path) => ({ id, path })));
+
+for (const { id, path } of rightAnswers) {
+  const tags = path.endsWith("counter.ts") ? "long" : "release";
+  test(`${relative(root, path)} gets no remark for the lab's author`, { tags, timeout: 600_000 }, async () => {
+    const result = await grading.checkFile({ root, id, path, isQuick: true, types: false, drawings: "none" });
+    expect(result.passed).toBe(true);
+    expect(result.checks.map(({ note }) => note).join()).not.toContain("the lab's author");
+  });
+}

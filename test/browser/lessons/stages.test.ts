@@ -182,6 +182,7 @@ test(
     await page.mouse.move(0, 0);
     await poll(() => page.evaluate(inView(".cm-line"))).toBeGreaterThanOrEqual(30);
     await poll(() => page.evaluate(inView(".broken-rule"))).toBe(1);
+    await poll(() => page.evaluate(inView(".hints"))).toBe(1);
     await poll(() => page.evaluate(inView(".story-frame"))).toBeGreaterThanOrEqual(5);
     const cutOff = await page
       .locator(".stage-tabs, .stage-tabs span")

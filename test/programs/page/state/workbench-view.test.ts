@@ -295,7 +295,7 @@ describe("a failure", () => {
       The last progress was in step 13. These steps repeat until the end: |
       29 | [A asks · 16 times] |
       At the end, B is down |
-      1 of 31 steps · seed 7201 · found by “a crash” [Open the whole run]"
+      2 of 31 steps · seed 7201 · found by “a crash” [Open the whole run]"
     `);
     await check(failedAt(stall({ frames: [], ending: { repeats: [], states: [] } })));
     expect(read("tbody, .story-foot span")).toBe("No step made progress. |\nseed 7201 · found by “a crash”");

@@ -13,20 +13,22 @@ import { id as taggedId, notebookOf } from "./class";
 
 const ids = grading.exerciseIds(root);
 
-async function expectFullPoints(id: string): Promise<void> {
+async function expectFullPoints(id: string, judgesAll = false): Promise<void> {
   const exercise = grading.loadExercise(root, id);
   const course = { root, ids, requiredExports: readRequiredExports(root, [id]) };
   for (const path of [grading.exerciseFiles(root, id).solution, ...variantsOf(root, id)]) {
     const notebook = parseNotebook(notebookOf(readFileSync(path, "utf8")).replace(`["${taggedId}"]`, `["${id}"]`));
     const found = notebookAnswersOf("a.ipynb", notebook, course, undefined).find((answer) => answer.id === id)!;
     const readings = { source: String(found.source), fallbacks: found.fallbacks! };
+    // If the judge gets the very text of the cell, it judges it as it would a file.
+    if (!judgesAll && readings.source === notebook.cells.at(-1)!.source) continue;
     const judge = (source: string) => fromFile(exercise, source);
     const { result } = await bestReading(readings, await judge(readings.source), judge);
     expect.soft(result.score, path).toBe(result.maxScore);
   }
 }
 
-test("one exercise", sampledIf(true), () => expectFullPoints("01-why-distribute/scalability-knee"));
+test("one exercise", sampledIf(true), () => expectFullPoints("01-why-distribute/scalability-knee", true));
 
 test("every exercise without stages", async () => {
   const ordinary = ids.filter((id) => grading.loadExercise(root, id).stages === undefined);

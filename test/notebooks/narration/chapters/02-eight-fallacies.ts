@@ -30,6 +30,7 @@ export const retriedOrder: Story = {
       ({ all }, count) => all("send", "ok").filter(({ message }) => message.result === true).length === +count,
     ],
     [/The till shows “(.+)”\./, ({ state }, screen) => state("till").sales.at(-1).screen === screen],
+    [/The till gave up, and shows “No answer”\./, ({ state }) => state("till").sales.at(-1).screen === "No answer"],
     [/The till shows nothing\./, ({ state }) => state("till").sales.length === 0],
   ],
   facts: [[/till: shows “(.+)”/, ({ state }, screen) => state("till").sales.at(-1).screen === screen]],

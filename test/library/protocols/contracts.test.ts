@@ -27,7 +27,9 @@ import { subjects } from "./subjects";
 import { contractTwins, votesAgain, writeAndRead } from "./subjects/contract-twins";
 import { claimsOf, trialOf } from "./subjects/subject";
 
-test.each(contractTwins)("“%s” catches %s", (name, _mistake, nodes, ...[search]) => {
+const twins = contractTwins.map(([name, mistake, nodes, search]) => [name, mistake, { nodes, search }] as const);
+
+test.each(twins)("“%s” catches %s", (name, _mistake, { nodes, search }) => {
   const system = { protocol: nodes as AnyProtocol, properties: claimsOf(nodes).filter((claim) => claim.name === name) };
   const failure = search
     ? explore({ ...system, ...search, limits: { states: 20_000 } }).counterexample

@@ -168,6 +168,7 @@ export function participantStories(commitWith: CommitWith): grading.StoryScript[
       ),
     ),
     tale({ wavers: true }, askTwice, askAgain, finish),
+    tale({ wavers: true }, askTwice, askAgain, restart, finish),
     ...[{}, annCannot].flatMap((setting) => [
       tale(setting, ask, finish),
       ...[wait, restart].flatMap((mishap) => [
@@ -176,7 +177,14 @@ export function participantStories(commitWith: CommitWith): grading.StoryScript[
       ]),
       tale(setting, ask, wait, restart, finish),
       tale(setting, (story) => ask(story, { effectsKept: 1 }), restart, finish),
-      tale(setting, ask, decide, (story) => inform(story, { effectsKept: 1 }), restart, finish),
+      tale(
+        { ...setting, presume: "abort" },
+        ask,
+        decide,
+        (story) => inform(story, { effectsKept: 1 }),
+        restart,
+        finish,
+      ),
       tale(setting, ask, decide, inform, (story) => lose(story, "reply"), finish),
       tale(setting, askTwice, decide, inform, askAgain, finish),
       tale(setting, askTwice, decide, inform, askAgain, restart, finish),

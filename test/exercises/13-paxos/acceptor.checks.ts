@@ -47,10 +47,17 @@ function savedInTime({ effects }: Tried): Data {
   return saved.at(-1) ?? null;
 }
 
+/** A crash can follow any save, even one without a reply, so none may change these fields. */
+function expectKeptOnDisk({ saved }: Tried, kept: Partial<PaxosAcceptor>, when: string): void {
+  for (const disk of saved)
+    for (const [field, value] of Object.entries(kept))
+      grading.expectEqual(Object(disk)[field] ?? null, value, `the field ${field} that is saved during ${when}`);
+}
+
 /** What was saved cannot be changed; a state can. */
 const restarted = (saved: PaxosAcceptor): PaxosAcceptor => structuredClone(saved);
 
-/** A request; before it, the acceptor may crash and come back with what it had saved when it last replied. */
+/** A request; before it, the acceptor may crash and come back with what it had saved when it last replied or refused. */
 type Request = { readonly ballot: Ballot; readonly value?: Data; readonly afterCrash?: true };
 
 /** A reply in few words, such as `Promise 2A after "Ann" under 1A`. */
@@ -67,7 +74,7 @@ function repliesTo(answer: grading.Answer, requests: readonly Request[]): Data {
   return requests.map(({ ballot: asked, value, afterCrash }) => {
     if (afterCrash) state = restarted(disk);
     const tried = value === undefined ? prepare(answer, state, asked) : accept(answer, state, asked, value);
-    if (said(tried).length > 0) disk = savedInTime(tried) === null ? disk : (savedInTime(tried) as PaxosAcceptor);
+    disk = ((said(tried).length > 0 ? savedInTime(tried) : tried.saved.at(-1)) ?? disk) as PaxosAcceptor;
     state = tried.state;
     return said(tried).map(inShort);
   });
@@ -201,6 +208,7 @@ export default grading.exercise({
             holds(ballot(2, "C"), accepted),
             `what is saved before the reply to ${what}`,
           );
+          expectKeptOnDisk(tried, { accepted }, what);
         }
       },
     }),
@@ -215,6 +223,7 @@ export default grading.exercise({
           const what = `prepare with ballot ${lower.round}${lower.proposer}, after 10B was promised`;
           grading.expectEqual(said(tried), [], `promises after ${what}`);
           grading.expectEqual(tried.state, holds(promised), `the state after ${what}`);
+          expectKeptOnDisk(tried, holds(promised), what);
         }
         for (const next of [promised, ballot(10, "C"), ballot(11, "A")]) {
           const what = `how many promises prepare with ballot ${next.round}${next.proposer} gets, after 10B was promised`;
@@ -234,6 +243,7 @@ export default grading.exercise({
           holds(ballot(3, "C")),
           "the state after accept with ballot 3A, after 3C was promised",
         );
+        expectKeptOnDisk(tried, holds(ballot(3, "C")), "accept with ballot 3A, after 3C was promised");
         grading.expectEqual(
           said(accept(answer, holds(ballot(3, "C")), ballot(3, "C"), "Bob")),
           [{ kind: "Accepted", ballot: ballot(3, "C"), value: "Bob" }],

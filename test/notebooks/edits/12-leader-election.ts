@@ -28,4 +28,33 @@ export const edits: Edit[] = [
     replace: [["number > own", "number < own"]],
     shows: /^only the highest number wins +✗/m,
   },
+  // Code that breaks a rule gets no tick.
+  {
+    invited: "bully-code",
+    cell: "bully-rules",
+    replace: [['out.cancelTimer("no answer")', "return"]],
+    run: "split-brain",
+    shows: /✗ without a split/,
+  },
+  {
+    invited: "before-the-first",
+    cell: "fenced-storage",
+    replace: [["token < state", "token <= state"]],
+    run: "strict-job",
+    shows: /both orders get a number +\? not reached/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["? number : null", "? number : number"]],
+    run: "summary-check",
+    shows: /used once +✗/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["once: true,", "once: true, durable: false,"]],
+    run: "summary-check",
+    shows: /servers that restart +✗/,
+  },
 ];

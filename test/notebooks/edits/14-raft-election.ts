@@ -58,4 +58,26 @@ export const edits: Edit[] = [
     run: "summary-check",
     shows: /^a (?:server votes once|leader has a majority).* ✗/m,
   },
+  // Code that breaks a rule gets no tick.
+  {
+    invited: "voted-twice",
+    cell: "forgotten-vote",
+    replace: [["state.votedFor === null || ", ""]],
+    shows: /a leader is elected +\? not reached/,
+  },
+  { invited: "voted-twice", cell: "forgotten-vote", replace: [["if (voteGranted) ", ""]], shows: /one voter +✗/ },
+  {
+    invited: "first-attempt",
+    cell: "votes-for-all",
+    replace: [["state.votedFor = null;", ""]],
+    run: "forgotten-vote",
+    shows: /not reached: “B votes in each term”/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["!isFree || !isUpToDate", "!isFree"]],
+    run: "summary-check",
+    shows: /✗ an example breaks “line 4/,
+  },
 ];

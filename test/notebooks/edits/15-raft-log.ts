@@ -73,4 +73,34 @@ export const edits: Edit[] = [
     replace: [["values[key] = operation.value;", "values[key] = value;"]],
     shows: /book the seat +✗ violation/,
   },
+  // Code that breaks a rule gets no tick.
+  {
+    invited: "figure-eight-explained",
+    cell: "figure-eight",
+    replace: [
+      ["members.length / 2;", "members.length / 2 && entry.term === currentTerm;"],
+      ["isUpToDate: isUpToDate", "isUpToDate: (one, other) => one.lastLogTerm >= other.lastLogTerm"],
+      ["replicas >", "replicas >="],
+    ],
+    shows: /Ann also books[^]*every committed entry +✗[^]*on a majority +✗/,
+  },
+  {
+    invited: "figure-eight-explained",
+    cell: "figure-eight",
+    replace: [["members.length / 2;", "members.length;"]],
+    shows: /without the third +\? not reached/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["if (!votes.includes(from)) ", ""]],
+    run: "summary-check",
+    shows: /✗ an example breaks “each voter counts once”/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code-sessions",
+    replace: [["serial <= (", "serial === ("]],
+    shows: /an old request +✗/,
+  },
 ];

@@ -37,4 +37,12 @@ export const edits: Edit[] = [
     run: "summary-check",
     shows: /^all loyal generals have the same plan +✗/m,
   },
+  // Code that breaks a rule gets no tick.
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["state.plan = isVoting", 'if (believe(state, ["A"]) === "attack") state.plan = isVoting']],
+    run: "summary-check",
+    shows: /all loyal generals retreat +✗[^]*with two traitors +✗/,
+  },
 ];

@@ -41,4 +41,61 @@ export const edits: Edit[] = [
     run: "summary-check",
     shows: /^a commit is saved by C, and promised by all +✗/m,
   },
+  // Code that breaks a rule gets no tick.
+  { invited: "promise", cell: "logged", replace: [['vote !== "yes"', "vote === undefined"]], shows: /✗ P1 votes no/ },
+  {
+    invited: "promise",
+    cell: "logged",
+    replace: [["commit point\n  for (const bank of participants) yield* bank.finish({ decision });", "commit point"]],
+    shows: /pounds in all: locked +✗/,
+  },
+  {
+    invited: "coordinator-setting",
+    cell: "good-day",
+    replace: [['let decision = "commit"', 'let decision = "abort"']],
+    shows: /✗ both banks vote yes/,
+  },
+  {
+    invited: "not-torn",
+    cell: "impatient",
+    replace: [['state.phase === "commit" || state.phase === "abort"', 'state.phase !== "working"']],
+    shows: /decide differently +✓ holds in all/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [['vote === "yes"', "vote !== undefined"]],
+    run: "summary-check",
+    shows: /must vote no +✗/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["isLocked || ", ""]],
+    run: "summary-check",
+    shows: /two transactions +✗/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [
+      ['only once", records[t] === undefined', 'only once", records[t] !== "prepared" && records[t] !== "commit"'],
+    ],
+    run: "summary-check",
+    shows: /gives up +✗/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["if (log[t]) return false;", ""]],
+    run: "summary-check",
+    shows: /a repeated request +✗/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["durable = true", "durable = false"]],
+    run: "summary-check",
+    shows: /a bank that restarts +✗/,
+  },
 ];

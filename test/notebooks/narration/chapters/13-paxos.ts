@@ -155,7 +155,7 @@ export const story: Story = {
     ["so", "yet"],
   ],
   guards: [
-    "never promises a lower ballot",
+    "never lowers its promise",
     "never accepts a lower ballot than promised",
     "proposes its own value only if nothing was accepted",
     "save",

@@ -36,6 +36,7 @@ import {
 import type { ErrorMark } from "../model/errors";
 import { foldedRangeOf, folding, withFold, type FoldOptions } from "./fold";
 import { kernelHelp, suppressCompletion, type HelperCode, type KernelHelp } from "./kernel-help";
+import { markedLines } from "./marked-lines";
 import { editorTheme } from "./theme";
 import { visibleCaret } from "./visible-caret";
 import { wrapCode } from "./wrap";
@@ -124,6 +125,7 @@ function languageOf(options: EditorOptions): Extension {
   if (options.language === "markdown") return EditorView.lineWrapping;
   return [
     wrapCode,
+    markedLines,
     typescriptLanguage,
     javascriptLanguage.data.of({ closeBrackets: { brackets: ["(", "[", "{", "'", '"', "`"] } }),
   ];

@@ -4,6 +4,7 @@
  */
 import type { EditorOptions } from "./editor";
 import { foldedRangeOf, importsLabel, type FoldOptions } from "./fold";
+import { isMarkedLine, markedLineClass } from "./marked-lines";
 import { hangingIndentOf } from "./wrap";
 
 export function createEditorPlaceholder(options: FoldOptions & Pick<EditorOptions, "lineNumbers">): HTMLElement {
@@ -20,6 +21,7 @@ export function createEditorPlaceholder(options: FoldOptions & Pick<EditorOption
       element.style.setProperty("--hang", `${hangingIndentOf(line)}ch`);
       element.textContent = line;
       if (line === importsLabel) element.className = "imports-fold";
+      if (isMarkedLine(line)) element.className = markedLineClass;
       return element;
     }),
   );

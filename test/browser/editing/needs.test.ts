@@ -23,6 +23,7 @@ const text = (value: string): unknown => ({ output_type: "stream", name: "stdout
 /** Cells as their ids and codes, with what they showed when they were last run. */
 const chapter = (id: string, cells: Readonly<Record<string, readonly [code: string, shown?: string]>>) => ({
   id,
+  distlab: { id },
   cells: Object.entries(cells).map(([name, [source, shown]]) => ({
     id: name,
     source,
@@ -37,6 +38,11 @@ const chapters = [
     b: ["const b = a + 1;\nconsole.log(b);", "2"],
     c: ['console.log(join("c", String(b)));', "c/2"],
     other: ["console.log(0);", "0"],
+  }),
+  chapter("03-processes", {
+    rule: ["const rule = 1; // ← the repair", ""],
+    real: ['import { spawnSync } from "node:child_process";\nconst started = typeof spawnSync;', ""],
+    result: ["console.log(rule, started);", "1 function"],
   }),
   chapter("02-state", {
     n: ["let n = 0;"],
@@ -140,17 +146,39 @@ test("pressing Run twice on a cell that waits runs it once", async () => {
   expect(count).toBe("[3]");
 });
 
-test("cells run by themselves after a change only where a reader wants it", async () => {
+test("an edit reruns its first result, and the others only where a reader wants it", { tags: "sample" }, async () => {
   const { page } = await open(context, server, "01-chain");
   await type(page, "a", "let a = 5;");
   await run(page, "a");
-  await poll(() => marks(page)).toEqual({ b: changed("a"), c: changed("b") });
+  await ended(page, "b");
+  await poll(() => shown(page, "b")).toBe("6");
+  await poll(() => marks(page)).toEqual({ c: changed("b") });
+  await run(page, "a");
+  await letTimePass(600);
+  expectOnce(await ran(page)).toEqual(["a", "b"]);
   await page.getByRole("button", { name: "Chapter actions" }).click();
-  await page.getByRole("menuitem", { name: "Rerun dependent cells automatically" }).click();
+  await page.getByRole("menuitem", { name: "After an edit, rerun all dependent cells" }).click();
   await type(page, "a", "let a = 7;");
   await run(page, "a");
   await poll(() => shown(page, "c")).toBe("c/8");
   expectOnce(await ran(page)).toEqual(["a", "b", "c"]);
+});
+
+test("a result waits for its button if a cell that it needs may start processes", async () => {
+  const { page } = await open(context, server, "03-processes");
+  await type(page, "rule", "const rule = 2;");
+  await run(page, "rule");
+  await poll(() => marks(page)).toEqual({ result: changed("rule") });
+  await letTimePass(600);
+  expectOnce(await ran(page)).toEqual(["rule"]);
+});
+
+test("a line is tinted for as long as it has the arrow", async () => {
+  const { page } = await open(context, server, "03-processes");
+  const tinted = (): Promise<string[]> => page.locator(".marked-line").allTextContents();
+  await poll(tinted).toEqual(["const rule = 1; // ← the repair"]);
+  await type(page, "rule", "const rule = 1;\nconst other = 2; // ←");
+  await poll(tinted).toEqual(["const other = 2; // ←"]);
 });
 
 test("a run of all cells says how far it is, and how long it will take", async () => {

@@ -29,6 +29,11 @@ export class Edits {
     readonly document: ChapterDocument,
   ) {}
 
+  /** Whether the course's text has this cell. False until that text is loaded, and in a reader's own notebook. */
+  isOfCourse(id: string): boolean {
+    return this.#original.peek()?.cells.some((cell) => cell.id === id) === true;
+  }
+
   /** Keeps the marks up to date. Returns a function that unsubscribes. */
   watch(): () => void {
     return effect(() => {

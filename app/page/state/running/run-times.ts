@@ -17,6 +17,11 @@ export class RunTimes {
     this.#storedTimes.write({ ...this.#storedTimes.value, [id]: Math.round(milliseconds) });
   }
 
+  /** The milliseconds of a cell's last successful run. */
+  lastOf(id: string): number | undefined {
+    return this.#storedTimes.value?.[id];
+  }
+
   /** Estimates the milliseconds that the cells `ids` take. Returns null if too few of `sampleIds` have been timed. */
   estimate(ids: readonly string[], sampleIds: readonly string[]): number | null {
     const times = this.#storedTimes.value ?? {};

@@ -1,4 +1,4 @@
-/** The setting that reruns out-of-date cells automatically. It is stored in this browser. */
+/** The setting that reruns all dependent cells after an edit. It is stored in this browser. */
 import { signal, type ReadonlySignal } from "@preact/signals";
 
 const storageKey = "distlab:rerun";

@@ -137,7 +137,9 @@ function ChapterMenu({ chapter }: { chapter: OpenChapter }): JSX.Element {
           act: () => setAllCodeShown(!isAllCodeShown.peek()),
         },
         {
-          label: isAutoRerunOn.value ? "Rerun dependent cells only when I ask" : "Rerun dependent cells automatically",
+          label: isAutoRerunOn.value
+            ? "After an edit, rerun only its first result"
+            : "After an edit, rerun all dependent cells",
           act: () => setAutoRerun(!isAutoRerunOn.peek()),
         },
         { label: "Save now", keys: "S", act: () => void chapter.saver.saveNow(), hasSeparator: true },

@@ -22,7 +22,7 @@ export const edits: Edit[] = [
     shows: /consensus +0 +0/,
   },
   {
-    invited: "side-by-side",
+    invited: "choose-a-promise",
     cell: "promise-figure",
     replace: [['choice("PostgreSQL (default)"', 'choice("Kafka 4.1 (min.insync.replicas=2)"']],
     shows: /a successor must have the write/,

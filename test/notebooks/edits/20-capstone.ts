@@ -37,4 +37,51 @@ export const edits: Edit[] = [
     run: "design-check",
     shows: /^captions are saved only once +✗/m,
   },
+  {
+    invited: "atomic-commitment",
+    cell: "two-writes",
+    replace: [["  yield* shardOf(to).add({ amount });\n", ""]],
+    shows: /^[^✓]*70 +100 +✗[^✓]*$/,
+  },
+  {
+    invited: "not-local",
+    cell: "careful",
+    replace: [["return balance;", "return null;"]],
+    shows: /✗ not linearizable/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["if (state.balance + amount < 0) return false;", ""]],
+    run: "summary-check-rivals",
+    shows: /no balance is below zero +✗/,
+  },
+  {
+    // The control: no faults at all.
+    invited: "rare",
+    cell: "storms",
+    replace: [
+      ["faults: faultsOf(seed)", "faults: []"],
+      [", loss: 0.05, duplication: 0.05", ""],
+      ["20_000", "6000"],
+    ],
+    run: "mistakes-found",
+    shows: /counts +1\n.*\n.*decision +1\n.*any lock +1$/m,
+  },
+  {
+    // The finale, with a part that forgets to move the payee's money.
+    invited: "your-bank",
+    cell: "my-parts",
+    replace: [
+      [
+        "await capstone()",
+        `{
+      ...mine,
+      parts: [{ exercise: "a shard", whose: "yours", score: "" }],
+      bank: shardedBankWith({ bank: { finish: (account, id, end) => bankRules.finish(account, id, (account.lock?.amount ?? 0) > 0 ? "abort" : end) } }),
+    }`,
+      ],
+    ],
+    shows: /every euro is still there +✗ breaks in storm \d/,
+  },
 ];

@@ -55,4 +55,35 @@ export const edits: Edit[] = [
     replace: [["for update", "for update skip locked"]],
     shows: /from 0 to 60 ms.*W3 decides committed at 60 ms.*job = \[\]/,
   },
+  {
+    invited: "doctors-setting",
+    cell: "hospital",
+    replace: [["| if n > 1", "| if n > 0"]],
+    run: "doctors",
+    shows: /^serializable +✗ no doctor is on call/m,
+  },
+  {
+    invited: "doctors-setting",
+    cell: "hospital",
+    replace: [
+      ["| if n > 1", "| if n > 2"],
+      ["if n > 1", "if n > 2"],
+    ],
+    run: "doctors",
+    shows: /^serializable +✗.*a doctor signs off/m,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["seen + ", "seen - "]],
+    run: "summary-check",
+    shows: /Bob ends with €180 +✗/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["n > 1", "n > 2"]],
+    run: "summary-check",
+    shows: /a doctor signs off +✗/,
+  },
 ];

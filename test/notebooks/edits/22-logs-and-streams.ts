@@ -41,13 +41,13 @@ export const edits: Edit[] = [
       ["    yield* db.save({ count, offset });\n", ""],
       ["    for (const order", "    yield* db.save({ count, offset });\n    for (const order"],
     ],
-    shows: /^emails: 0 +✗ wrong\nemails: 1 +✓ right\nBounds/m,
+    shows: /^count: 3; emails: 0 +✗ wrong\ncount: 3; emails: 1 +✓ right\nBounds/m,
   },
   {
     invited: "source-to-sink",
     cell: "mail-once",
     replace: [["mail.send(", "mail.sendAndWait("]],
-    shows: /─\nemails: 1 +✓ right\nBounds: .*1 lost message/,
+    shows: /─\ncount: 3; emails: 1 +✓ right\nBounds: .*1 lost message/,
   },
   {
     invited: "takeover-explained",
@@ -60,5 +60,17 @@ export const edits: Edit[] = [
     cell: "watermarks",
     replace: [["slider(240,", "slider(380,"]],
     shows: /12:00:00 +12:08:20 +14/,
+  },
+  {
+    invited: "mails-setup",
+    cell: "mail-once",
+    replace: [["key: order", 'key: "email"']],
+    shows: /^✗[^✓]*emails: 0 +✗/,
+  },
+  {
+    invited: "mails-setup",
+    cell: "mail-once",
+    replace: [["count += orders.length;", ""]],
+    shows: /count: 0; emails: 1 +✗/,
   },
 ];

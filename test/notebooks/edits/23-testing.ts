@@ -25,4 +25,27 @@ export const edits: Edit[] = [
     replace: [["{ append: append }", "{ append: appendOnce }"]],
     shows: /✓ holds in all/,
   },
+  { invited: "the-repair", cell: "append-once", replace: [[" && old.serial === serial", ""]], shows: /^twice +✗/m },
+  { invited: "the-repair", cell: "append-once", replace: [["old.client === client && ", ""]], shows: /^twice +✗/m },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [[" && old.serial === write.serial", ""]],
+    shows: /^The repaired chain[^✓]*✗[^✓]*The repaired chain, with faults/,
+  },
+  {
+    invited: "every-run",
+    cell: "bounded",
+    replace: [
+      ["append: append", "append: (log, write) => (log.length > 0 ? 0 : append(log, { ...write, value: 0 }))"],
+      ["noOldPrice, ", ""],
+    ],
+    shows: /a client reads the new price +\? not reached/,
+  },
+  {
+    invited: "proved",
+    cell: "bounded",
+    replace: [["firings: 2,", "firings: 2, faults: { duplicates: 1 },"]],
+    shows: /linearizable as a register +✗/,
+  },
 ];

@@ -1,5 +1,6 @@
 /** Writes what follows from the chapters into the manual: the weeks' main exercises, and all minutes and hours. */
 import type { ChapterInfo } from "../course/course-reader";
+import { mainExercisesOf, totalMinutesOf } from "../course/route";
 
 export const plansPaths: readonly string[] = ["docs/instructor.md", "README.md"];
 
@@ -17,14 +18,9 @@ const sumOf = (numbers: readonly number[]): number => numbers.reduce((sum, numbe
 /** To the nearest half hour: "4½". */
 const formatHours = (minutes: number): string => String(Math.round(minutes / 30) / 2).replace(/^0\.5|\.5/, "½");
 
-const mainExercisesOf = ({ exercises, deeper }: PlannedChapter): PlannedChapter["exercises"] =>
-  exercises.filter(({ id, minutes }) => minutes !== undefined && !deeper?.exercises.includes(id));
-
 function formatLength(chapters: readonly PlannedChapter[]): string {
-  const [reading, all] = [chapters, [...chapters, ...chapters.flatMap(mainExercisesOf)]].map((parts) =>
-    Math.round(sumOf(parts.map(({ minutes }) => minutes ?? 0)) / 60),
-  );
-  return `about ${reading} hours to read, and about ${all}`;
+  const { reading, withExercises } = totalMinutesOf(chapters);
+  return `about ${Math.round(reading / 60)} hours to read, and about ${Math.round(withExercises / 60)}`;
 }
 
 const mainEntriesOf = (chapter: PlannedChapter): readonly string[] =>

@@ -1,4 +1,4 @@
-/** "One evening", a guided tour of the course in under two and a half hours, and the week that follows it. */
+/** "One evening", a guided tour of the course in under two and a half hours, and where to go on. */
 
 import type { Notebook } from "../notebook/notebook";
 import { outline } from "../notebook/outline";
@@ -120,20 +120,13 @@ const stops: readonly TourStop[] = [
   },
 ];
 
-const furtherReading: readonly TourLink[] = [
-  {
-    chapter: onCallId,
-    target: null,
-    title: "Stay on call",
-    description: "In the other cases, the shop is slow, a change vanishes, or transfers hang.",
-  },
-  {
-    chapter: "01-why-distribute",
-    target: null,
-    title: "Read the whole course",
-    description: "The rest of its first chapter asks whether you need a second machine at all.",
-  },
-];
+/** Where the course's route goes on. */
+const next: TourLink = {
+  chapter: "01-why-distribute",
+  target: null,
+  title: "Go on with chapter 01",
+  description: "Chapters 01 to 20 lead from Bob's shop to a bank that runs your own code.",
+};
 
 /** Each description names the prerequisites that no earlier one has named. */
 const secondWeekLinks: readonly TourLink[] = [
@@ -169,7 +162,8 @@ const secondWeekLinks: readonly TourLink[] = [
   },
 ];
 
-export const secondWeek = { title: "The second week", links: secondWeekLinks };
+/** For a reader who wants consensus first. Only the end of the evening offers it. */
+export const secondWeek = { title: "A short cut to Raft", links: secondWeekLinks };
 
 export const eveningTour = {
   title: "One evening",
@@ -179,7 +173,7 @@ export const eveningTour = {
   ending:
     "At the end of the evening, you can make a request safe to repeat, and explain why a timeout does not prove that a server has crashed. " +
     "You also know what to ask about any failover: which writes can it lose, and what stops the old leader?",
-  furtherReading,
+  next,
 };
 
 /** The id of a stop's first cell. */
@@ -206,7 +200,7 @@ const hasAll = (chapters: Chapters, links: readonly TourLink[]): boolean =>
   links.every(({ chapter }) => chapters.some(({ id }) => id === chapter));
 
 /** Whether the course has all chapters of the tour. A customised course may not. */
-export const hasEveningTour = (chapters: Chapters): boolean => hasAll(chapters, [...stops, ...furtherReading]);
+export const hasEveningTour = (chapters: Chapters): boolean => hasAll(chapters, [...stops, next]);
 
 export const hasSecondWeek = (chapters: Chapters): boolean =>
   hasEveningTour(chapters) && hasAll(chapters, secondWeek.links);

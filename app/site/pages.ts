@@ -66,7 +66,7 @@ const renderEveningTour = (): string =>
     `<p>${escapeXml(eveningTour.summary)}</p>`,
     `<ol>${eveningTour.stops.map(renderStop).join("\n")}</ol>`,
     `<p>${escapeXml(eveningTour.ending)}</p>`,
-    `<ul>${eveningTour.furtherReading.map((link) => renderLinkItem(link)).join("\n")}</ul>`,
+    `<ul>${renderLinkItem(eveningTour.next)}</ul>`,
   ].join("\n");
 
 const renderSecondWeek = (): string =>

@@ -3,7 +3,8 @@ import type { Command } from "commander";
 import { grading } from "distlab";
 import type { LabOffer } from "../../course/contract";
 import { labOf, labOffersAfter } from "../../course/lab-offers";
-import { formatChapterDuration, inReadingOrder, meantAmong } from "../../course/reading-order";
+import { formatChapterDuration, inReadingOrder, isOptionalChapter, meantAmong } from "../../course/reading-order";
+import { finish } from "../../course/route";
 import { prepareAnswers } from "../../work/disk/answers";
 import { DiskStore } from "../../work/disk/disk-store";
 import { ProgressRecords } from "../../work/progress-records";
@@ -59,8 +60,10 @@ const offerLine = (offer: LabOffer): string =>
 function showChapterEnd(chapter: ChapterStanding, standing: Standing, { out }: Context): void {
   const rounds = (chapter.problems ?? []).filter(({ id }) => !standing.practice.some((attempt) => attempt.id === id));
   const offers = openOffersOf(chapter, standing);
-  if (rounds.length + offers.length === 0) return;
+  const isFinish = chapter.id === finish.chapter;
+  if (rounds.length + offers.length === 0 && !isFinish) return;
   out.line(`${out.style("green", "✓")} You have passed the main exercises of ${nameOf(chapter)}.`);
+  if (isFinish) out.line(`  run     “${finish.title}”, the end of the course (distlab start, below those exercises)`);
   for (const { title } of rounds) out.line(`  solve   ${title} (distlab start, then Problems)`);
   for (const offer of offers) out.line(offerLine(offer));
   out.line("");
@@ -77,6 +80,7 @@ async function showExercise(id: string, standing: Standing, context: Context): P
     `${awaitsPoints ? "the quick check has passed; the thorough one gives " : record ? `${record.best} of ` : ""}${grading.pointsOf(exercise)} points`,
     ...(minutes === undefined ? [] : [`about ${minutes} min`]),
     ...(chapter?.deeper?.exercises.includes(id) ? ["going deeper"] : []),
+    ...(isOptionalChapter(id) ? ["optional chapter"] : []),
   ];
   out.line(`${out.style("bold", exercise.title)}  ${facts.join(", ")}`);
   const remarks = await prepareAnswers(courseFoldersOf(context), [id], saveFailureReporter(context));

@@ -3,6 +3,8 @@ import { chapterCompletionOf, withMainTasks, type ChapterTasks } from "../../cou
 import type { LabOffer, PracticeAttempt, Progress } from "../../course/contract";
 import { CourseReader, type ChapterInfo, type ExerciseInfo } from "../../course/course-reader";
 import { answerStatusOf } from "../../course/questions";
+import { isOptionalChapter } from "../../course/reading-order";
+import { routeOf } from "../../course/route";
 import { readAttempts, type AttemptRecords } from "../../work/attempts";
 import { DiskStore } from "../../work/disk/disk-store";
 import { ProgressRecords } from "../../work/progress-records";
@@ -85,6 +87,7 @@ export function latestChapter(standing: Standing): ChapterStanding | undefined {
 
 /**
  * The next exercise of the main path from a chapter on, then those that were skipped, and then all others.
+ * Optional chapters come after the route, unless the learner is in one.
  * @param ids the exercises that have checks, in reading order
  */
 export function nextExercise(
@@ -94,7 +97,9 @@ export function nextExercise(
 ): string | undefined {
   const { chapters } = standing;
   const start = from === undefined ? 0 : chapters.indexOf(from);
-  const path = [...chapters.slice(start), ...chapters.slice(0, start)]
+  const onwards = [...chapters.slice(start), ...chapters.slice(0, start)];
+  const hasLeftRoute = from !== undefined && isOptionalChapter(from.id);
+  const path = (hasLeftRoute ? onwards : [...routeOf(onwards), ...onwards])
     .filter((chapter) => chapter === from || !chapterCompletionOf(chapter).done)
     .flatMap((chapter) => withMainTasks(chapter).exercises.map(({ id }) => id));
   const begun = checksOf(standing).flatMap(({ id }) => (from && openExercisesOf(from).includes(id) ? [id] : []));

@@ -46,7 +46,9 @@ test("next 13 says what to read and for how long, and the choice holds for next 
   expect(existsSync(join(root, "exercises/13-paxos/acceptor.ts"))).toBe(true);
   expect(await say("next")).toBe(shown);
   expect(await say("hint")).toMatch(/^13-paxos\/acceptor\nHint/);
-  expect(await say("next", "24")).toMatch(/^Build a store {2}100 points\n.*, 30 min \+ several evenings /);
+  expect(await say("next", "24")).toMatch(
+    /^Build a store {2}100 points, optional chapter\n.*, 30 min \+ several evenings /,
+  );
   expect(await type("next", "99")).toMatchObject({ exitCode: 2, error: expect.stringContaining('no chapter "99"') });
 });
 
@@ -101,4 +103,10 @@ test("at the end of the path come the skipped exercises, and then the deeper one
   const deeper = "01-why-distribute/scalability-knee";
   expect(await learner(allBut(deeper, vector)).say("next")).toContain(`check ${vector} `);
   expect(await learner(allBut(deeper)).say("next")).toMatch(/ 6 points, going deeper\n.*chapter 01/);
+});
+
+test("a skipped chapter of the route comes before the optional ones", async () => {
+  const generals = grading.exerciseIds(course).filter((id) => id.startsWith("16-"));
+  const results: Results = Object.fromEntries(generals.map((id) => [id, [100]]));
+  expect(await learner(results).say("next")).toContain("check 01-why-distribute/availability ");
 });

@@ -22,7 +22,7 @@ import { exerciseIds } from "../../../lib/grade/loader";
 const root = join(import.meta.dirname, "../../..");
 const read = (path: string): string => readFileSync(join(root, path), "utf8");
 const notebookOf = (chapter: string) => readNotebook(JSON.parse(read(`notebooks/${chapter}.ipynb`)));
-const links = [...eveningTour.stops, ...eveningTour.furtherReading, ...secondWeek.links];
+const links = [...eveningTour.stops, eveningTour.next, ...secondWeek.links];
 const exercises = eveningTour.stops.filter(({ endHeading: until }) => until === null);
 
 test.each(links)("$title: the link leads somewhere", ({ chapter, target: place }) => {

@@ -16,9 +16,9 @@ test("notebooks without a number come last, and the list that was given stays as
 test("a chapter belongs to the last part that has begun", () => {
   expect(["04-a", "20-a", "21-a", "42-new", "notes"].map(partTitleOf)).toEqual([
     "Why distribute, and what goes wrong",
-    "In practice",
-    "Further subjects",
-    "Build it yourself",
-    "Build it yourself",
+    "The finish",
+    "Optional: further subjects",
+    "More chapters",
+    "More chapters",
   ]);
 });

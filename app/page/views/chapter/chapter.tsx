@@ -3,6 +3,7 @@ import { Fragment, type JSX } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
 import { cellAfterStop, eveningTour, firstCellOfStop } from "../../../course/evening-tour";
 import { galleryId, isNumberedChapter, isShortAnswer, onCallId } from "../../../course/notebook-ids";
+import { isOptionalChapter } from "../../../course/reading-order";
 import { chapterNumberOf, titleFromId, type Chapter } from "../../client/course";
 import { nearestPrerequisites } from "../../model/prerequisites";
 import { OpenChapter, preloaded } from "../../state/chapter/chapter";
@@ -112,7 +113,7 @@ function kindLabelOf({ id, own: isOwnNotebook }: Chapter): string {
 /** The line above the title: the chapter's number, reading time and prerequisites. */
 function ChapterFacts({ chapter }: { chapter: Chapter | undefined }): JSX.Element | null {
   if (chapter === undefined) return null;
-  const parts = [kindLabelOf(chapter)];
+  const parts = [kindLabelOf(chapter), ...(isOptionalChapter(chapter.id) ? ["optional"] : [])];
   const prerequisites = nearestPrerequisites(chapter, currentCourse.value?.map.chapters ?? []);
   if (chapter.minutes !== null) parts.push(`${chapter.minutes} minutes`);
   return (
@@ -154,7 +155,7 @@ function ChapterPager({ id }: { id: string }): JSX.Element | null {
       )}
       {next === undefined ? null : (
         <a class="to-next" href={addressOf(next.id)}>
-          <small>Next</small>
+          <small>{isOptionalChapter(next.id) ? "Next (optional)" : "Next"}</small>
           {next.title}
         </a>
       )}

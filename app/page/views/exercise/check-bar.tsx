@@ -2,6 +2,7 @@
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
 import { problemRoundsIn } from "../../../course/problem-rounds";
+import { finish } from "../../../course/route";
 import { mainPathOf } from "../../../notebook/deeper";
 import { exerciseOf } from "../../../notebook/exercise";
 import { outline } from "../../../notebook/outline";
@@ -23,7 +24,7 @@ function nextChapter(id: string): LinkTarget | null {
   return next === undefined ? null : { kind: "chapter", title: next.title, address: addressOf(next.id) };
 }
 
-/** What follows an exercise on the main path: an exercise, the questions and problems, or the next chapter. */
+/** What follows an exercise on the main path: an exercise, the bank, the questions and problems, or the next chapter. */
 function nextStep({ document, id }: OpenChapter, cellId: string): LinkTarget | null {
   const notebook = document.notebook.peek();
   const later = new Set(notebook.cells.slice(notebook.cells.findIndex((cell) => cell.id === cellId) + 1));
@@ -32,6 +33,8 @@ function nextStep({ document, id }: OpenChapter, cellId: string): LinkTarget | n
   const cellsBetween = new Set(cells.slice(0, next && cells.indexOf(next)).map((cell) => cell.id));
   const headings = outline(notebook).filter((candidate) => cellsBetween.has(candidate.cellId));
   if (next === undefined) {
+    if (id === finish.chapter && headings.some(({ slug }) => slug === finish.target.section))
+      return { kind: "step", title: finish.title, address: addressOf(id, finish.target) };
     const questions = headings.find(({ text }) => text === "Questions to test yourself");
     const [round] = problemRoundsIn(cells);
     const first = cells.find((cell) => cell.id === questions?.cellId || cell.id === round?.cell);

@@ -106,19 +106,25 @@ const linkItem = ({ chapter, target, title, description }: TourLink): JSX.Elemen
   </li>
 );
 
-/** What the evening has taught, and where to go on. */
-function Ending(): JSX.Element {
+/** Where to go on after the evening. */
+function WayOn(): JSX.Element {
+  const { chapter, title, description } = eveningTour.next;
   return (
     <>
-      <p>{eveningTour.ending}</p>
+      <a class="continue" href={addressOf(chapter)}>
+        <span class="continue-words">
+          <small>After the evening</small>
+          <strong>{title}</strong>
+          <em>{description}</em>
+        </span>
+        <Icon name="arrow" />
+      </a>
       {hasSecondWeek(currentCourse.value?.map.chapters ?? []) ? (
         <>
           <h2>{secondWeek.title}</h2>
           <ol>{secondWeek.links.map(linkItem)}</ol>
-          <h2>Other ways to go on</h2>
         </>
       ) : null}
-      <ul>{eveningTour.furtherReading.map(linkItem)}</ul>
     </>
   );
 }
@@ -135,7 +141,8 @@ export function Evening({ onMenu }: { onMenu: () => void }): JSX.Element {
       {isFinished ? (
         <>
           <EveningResults />
-          <Ending />
+          <p>{eveningTour.ending}</p>
+          <WayOn />
           <h2>The evening's steps</h2>
         </>
       ) : (
@@ -157,7 +164,7 @@ export function Evening({ onMenu }: { onMenu: () => void }): JSX.Element {
           </li>
         ))}
       </ol>
-      {isFinished ? null : <Ending />}
+      {isFinished ? null : <p>{eveningTour.ending}</p>}
     </PlainPage>
   );
 }

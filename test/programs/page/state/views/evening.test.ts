@@ -61,10 +61,8 @@ test("the overview leads to the current step, or else the first unfinished one, 
   expect(card()[1]).toBe("Continue with step 7 · 100 minutes to go");
   expect(attributes("[aria-current=step] a", "href")).toEqual([`${election}.html#cell-task-two-leaders`]);
   expect([generals, "07-clocks"].map(isOnEveningRoute)).toEqual([true, false]);
-  expect(attributes("ul a", "href")[0]).toBe("on-call.html");
   expect(texts("ol small").at(-1)).toBe("On call · 10 min");
-  click("Finish Raft's election");
-  expect(isOnEveningRoute(generals)).toBe(false);
+  expect(texts("h2")).not.toContain(secondWeek.title);
 });
 
 test("a step's end counts that step once, and leaving the route keeps what is done", () => {
@@ -149,6 +147,12 @@ test("the end lists points and right answers of the route's chapters, and what c
     "Tomorrow, the first page has 3 questions on what you missed in “Generals” and “Raft”. For more practice, try the problems.",
   ]);
   expect(loadDueQuestions.mock.calls).toEqual([[new Date(2030, 1, 1, 21)]]);
+});
+
+test("the end leads to chapter 01, and offers the short cut below", async () => {
+  await resultsOf([], []);
+  expect(attributes(".continue", "href")).toEqual(["01-why-distribute.html"]);
+  expect(texts("h2")).toContain(secondWeek.title);
 });
 
 test("one right answer is enough for the list, and a wrong one is not", async () => {

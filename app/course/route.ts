@@ -1,0 +1,34 @@
+/** The course's one route: chapters 01 to 20 in order, and then the reader's own bank. */
+import { chapterCompletionOf, type ChapterTasks } from "./completion";
+import type { Chapter, ExerciseFacts } from "./contract";
+import { isOptionalChapter } from "./reading-order";
+
+/** Where the route ends. */
+export const finish = { chapter: "20-capstone", target: { section: "your-bank" }, title: "Your bank" } as const;
+
+export const routeOf = <Listed extends { readonly id: string }>(chapters: readonly Listed[]): readonly Listed[] =>
+  chapters.filter(({ id }) => !isOptionalChapter(id));
+
+/** The route's first unfinished chapter after the one with the id `after`, or else the first that was skipped. */
+export function nextOnRoute<Listed extends ChapterTasks & { readonly id: string }>(
+  chapters: readonly Listed[],
+  after?: string,
+): Listed | undefined {
+  const route = routeOf(chapters);
+  const later = route.slice(route.findIndex(({ id }) => id === after) + 1);
+  return [...later, ...route].find((chapter) => !chapterCompletionOf(chapter).done);
+}
+
+interface TimedChapter extends Pick<Chapter, "minutes" | "deeper"> {
+  readonly exercises: readonly (ExerciseFacts & { readonly id: string })[];
+}
+
+export const mainExercisesOf = ({ exercises, deeper }: TimedChapter): TimedChapter["exercises"] =>
+  exercises.filter(({ id, minutes }) => minutes !== undefined && !deeper?.exercises.includes(id));
+
+/** How long the main paths of these chapters take. */
+export function totalMinutesOf(chapters: readonly TimedChapter[]): { reading: number; withExercises: number } {
+  const reading = chapters.reduce((sum, { minutes }) => sum + (minutes ?? 0), 0);
+  const solving = chapters.flatMap(mainExercisesOf).reduce((sum, { minutes }) => sum + (minutes ?? 0), 0);
+  return { reading, withExercises: reading + solving };
+}

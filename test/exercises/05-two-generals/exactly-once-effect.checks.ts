@@ -1,5 +1,5 @@
 /** Judges `05-two-generals/exactly-once-effect`: amounts are powers of ten, so that the balance shows what was taken. */
-import { always, crash, delay, grading, sometimes } from "distlab";
+import { always, crash, cutLinks, delay, grading, sometimes } from "distlab";
 import type { AnyProtocol, BankState, Data, PayerState, Property, SimulateOptions, World } from "distlab";
 
 type Accounts = { readonly [payer: string]: readonly number[] };
@@ -195,6 +195,25 @@ export default grading.exercise({
           seed,
         }),
       }),
+      largeCase(answer) {
+        for (const node of ["bank", "ann"]) {
+          const { states } = grading.simulation({
+            protocol: system(answer, two),
+            network: { latencyMs: 10 },
+            faults: [
+              cutLinks(["bank"], ["ann", "bob"], { atMs: 25, healAtMs: 1000 }),
+              ...[50, 350, 650].map((atMs) => crash(node, { atMs, restartAtMs: atMs + 50 })),
+            ],
+            untilMs: 20_000,
+            trace: false,
+          });
+          grading.expectEqual(
+            (states["bank"] as BankState).balance,
+            1111,
+            `the balance after payments of 1, 10, 100 and 1000, when ${node} restarts three times while the receipts are lost`,
+          );
+        }
+      },
     }),
   ],
 });

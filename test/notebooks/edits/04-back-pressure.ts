@@ -50,4 +50,10 @@ export const edits: Edit[] = [
     replace: [["Math.min(capacity, ", "Math.min(Infinity, "]],
     shows: /✗ \d+ differences/,
   },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [[" && queue.length < 800", ""]],
+    shows: /✗ at most \d+ requests/,
+  },
 ];

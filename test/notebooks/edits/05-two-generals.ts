@@ -36,4 +36,27 @@ export const edits: Edit[] = [
     run: "summary-check",
     shows: /^the disk holds each row once, together with its key +✗/m,
   },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [['out.setTimer("retry", [100, 100]);', ""]],
+    run: "summary-check",
+    shows: /lost for good +✗/,
+  },
+  // So do those of the replica.
+  {
+    invited: "one-write",
+    cell: "on-disk",
+    replace: [
+      [twoSaves, "save({ rows, ids });"],
+      ["reply();", ""],
+    ],
+    shows: /each request is answered +✗/,
+  },
+  {
+    invited: "replica-code",
+    cell: "remember",
+    replace: [["ids.includes(id)", "rows.includes(row)"]],
+    shows: /✗ .*not on the disk/,
+  },
 ];

@@ -15,4 +15,19 @@ export const edits: Edit[] = [
     replace: [["+= growthMs", "+= 0"]],
     shows: /at most 2 false alarms +✗/,
   },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [["state.suspected.includes(from)", "false"]],
+    shows: /each false alarm +✗/,
+  },
+  // So do those of the detector and of the health check.
+  {
+    invited: "two-rules",
+    cell: "detector",
+    replace: [["node !== from", "false"]],
+    run: "detectors-card",
+    shows: /one false alarm +✗/,
+  },
+  { invited: "health-check", cell: "deep", replace: [["state.connections > 0", "false"]], shows: /1 +✗ suspects B/ },
 ];

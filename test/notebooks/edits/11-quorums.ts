@@ -42,4 +42,30 @@ export const edits: Edit[] = [
     run: "summary-check",
     shows: /^a majority holds each returned version, or a higher one +✗/m,
   },
+  // A broken rule gets a cross.
+  {
+    invited: "first-basket",
+    cell: "first",
+    replace: [["++client.writes", "1"]],
+    run: "first-run",
+    shows: /✗ .*a read returns lamp/,
+  },
+  {
+    invited: "first-basket",
+    cell: "first",
+    replace: [["first(R,", "first(3,"]],
+    run: "first-run",
+    shows: /✗ .*gets no answer/,
+  },
+  {
+    invited: "summary-text",
+    cell: "summary-code",
+    replace: [
+      ["out.save(copy)", "void 0"],
+      ["Math.max(heard, state.used)", "heard"],
+      [" || state.heard.includes(from)", ""],
+    ],
+    run: "summary-check",
+    shows: /a restart of B +✗.*\n.*that restarts +✗.*\n.*a duplicate +✗/,
+  },
 ];

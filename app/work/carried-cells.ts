@@ -6,7 +6,7 @@ import { uniqueCellId, type Cell } from "../notebook/notebook";
 export const carriedTitle = "Your cells from the earlier version";
 
 /** A notebook allows 64 characters, and an id may still get a number. */
-const maxIdLength = 60;
+const carriedIdOf = ({ id }: Cell): string => `earlier-${id}`.slice(0, 60);
 
 const introduction =
   `## ${carriedTitle}\n\n` +
@@ -40,21 +40,25 @@ export function carriedSection(
   earlier: readonly Cell[],
   chapter: readonly Cell[],
 ): readonly Cell[] {
-  if (strandedIds.length === 0) return [];
+  // The page's copy is merged with the chapter's file, into which the same edits may have been carried.
+  const isCarried = (cell: Cell): boolean =>
+    chapter.some(({ id, source }) => id.startsWith(carriedIdOf(cell)) && source === cell.source);
+  const ids = earlier.filter((cell) => strandedIds.includes(cell.id) && !isCarried(cell)).map(({ id }) => id);
+  if (ids.length === 0) return [];
   const code = earlier
     .filter(({ kind }) => kind === "code")
     .map((cell) => ({ ...cell, needs: [courseMetadataOf(cell)["needs"] ?? []].flat().map(String) }));
-  const plan = planOf(code, emptyKernelValues, strandedIds);
+  const plan = planOf(code, emptyKernelValues, ids);
   const cells = [
     newCell("version", "markdown", introduction),
     ...(plan.imports === "" ? [] : [newCell("imports", "code", plan.imports)]),
     ...earlier
-      .filter(({ id }) => plan.cells.includes(id) || strandedIds.includes(id))
+      .filter(({ id }) => plan.cells.includes(id) || ids.includes(id))
       .map((cell) => withoutMarks(cell, strandedIds.includes(cell.id))),
   ];
   const usedIds = new Set(chapter.map(({ id }) => id));
   return cells.map((cell) => {
-    const id = uniqueCellId(`earlier-${cell.id}`.slice(0, maxIdLength), usedIds);
+    const id = uniqueCellId(carriedIdOf(cell), usedIds);
     usedIds.add(id);
     return { ...cell, id };
   });

@@ -173,3 +173,11 @@ test("carried cells stay as they are in a repeated update and in the next one", 
   expect(after(base, newer)).toEqual(["const y = 1;", heading, "const x = 1;", "x;"]);
   expect(after(newer, newest)).toEqual(["3;", heading, "const x = 1;", "x;"]);
 });
+
+test("a cell that is both in the chapter's file and in the page's copy is carried once", () => {
+  const base = chapterDigestsOf(chapter({ a: "const x = 1;" }));
+  const mine = chapter({ a: "const x = 1;", mine: "x;" });
+  const file = mergeChapter(base, mine, chapter({ a: "2;" })).content;
+  const { cells } = parseChapter(mergeChapter(base, mine, file).content);
+  expect(cells.map(({ source }) => source)).toEqual(["2;", heading, "const x = 1;", "x;"]);
+});

@@ -40,7 +40,7 @@ function withDroppedCells(merged: Buffer, backup: Buffer, releases: readonly Not
   const base = Buffer.from(serialiseNotebook(withReleasedCode(parseChapter(backup), releases)));
   const carried = mergeChapterUpdate(chapterDigestsOf(base), sideOf(backup), sideOf(merged))?.carried ?? [];
   const notebook = parseChapter(merged);
-  if (carried.every(({ source }) => notebook.cells.some((cell) => cell.source === source))) return null;
+  if (carried.length === 0) return null;
   return Buffer.from(serialiseNotebook({ ...notebook, cells: [...notebook.cells, ...carried] }));
 }
 

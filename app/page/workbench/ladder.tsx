@@ -183,10 +183,11 @@ interface EndingProperties {
 export function LadderEnding({ session, result, isOpen }: EndingProperties): JSX.Element | null {
   const top = topStepOf(result);
   if (top === undefined) return null;
+  const lacksPoints = result.isQuick === true && session.grading.state.value!.best < result.score;
   return (
-    <details class="ladder-ending" open={isOpen}>
+    <details class="ladder-ending" open={isOpen || lacksPoints}>
       <summary>{`✓ All ${top.number} steps pass`}</summary>
-      {result.isQuick && session.grading.state.value!.best < result.score ? (
+      {lacksPoints ? (
         <p>
           {`The thorough check tries more runs, and awards up to ${result.score} points for stages 1 to ${top.stage}. `}
           <CheckForPoints session={session} />

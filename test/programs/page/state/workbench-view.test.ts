@@ -537,6 +537,20 @@ describe("a lab with steps", () => {
     expect(read(".broken-rule")).toBe("Broken rule: nothing is lost");
   });
 
+  test("keeps the hints of the furthest step beside those of a step that broke", async () => {
+    await openChecked(labResultOf([[passing("counts")], [failure]], { ladder: { ...ladder, furthest: 3 } }));
+    const hints = all(".step-task details p").map(({ textContent }) => textContent);
+    expect(hints).toEqual(["Tip for step 2.", "Tip for step 3."]);
+  });
+
+  test("ends with the offer of the points, and then the commands", async () => {
+    const ticked = [{ ...ladder.steps[0]!, ending: "Run it." }];
+    await openChecked(
+      labResultOf([[passing("counts")], [failure]], { ladder: { steps: ticked }, isQuick: true, score: 12 }),
+    );
+    expect(all(".ladder-ending")[0]!.textContent).toMatch(/up to 12 points.*Check for the points.*Run it/);
+  });
+
   test("has a later stage's hints, but not its code unless that is released", async () => {
     await openChecked();
     await settled(() => (all(".step-ticks button")[3] as HTMLElement).click());

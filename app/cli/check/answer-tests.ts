@@ -37,7 +37,7 @@ export async function defineTests(test: TestAPI, { id, isNamed, root, learner }:
       firstFailure ??= index;
       if (index === firstFailure) throw failure(`${message}\n\n${formatResult(result, flags, context)}`);
       // A lab's later stages wait for the one that has failed.
-      if (unchecked) skip(message);
+      if (unchecked && stage !== undefined) skip(message);
       throw failure(message);
     });
   }

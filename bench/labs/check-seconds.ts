@@ -7,7 +7,8 @@ const measurement = `
   const { root, id, sources, isQuick } = JSON.parse(require("node:fs").readFileSync(0, "utf8"));
   const built = (name) => require(root + "/lib/dist/" + name);
   const { grading } = built("index.js");
-  const { graderParts, setGraderParts } = built("grade/platform.js");
+  // Every release has this path.
+  const { graderParts, setGraderParts } = built("grade/parts.js");
   const { emptyJudgeReport, recordJudgeMessage } = built("grade/processes/messages.js");
   const { judgeScript } = built("grade/processes/judge.js");
   const exercise = grading.loadExercise(root, id);

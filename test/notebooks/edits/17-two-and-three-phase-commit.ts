@@ -87,7 +87,7 @@ export const edits: Edit[] = [
   {
     invited: "summary-text",
     cell: "summary-code",
-    replace: [["if (log[t]) return false;", ""]],
+    replace: [["if (isNew) ", ""]],
     run: "summary-check",
     shows: /a repeated request +✗/,
   },

@@ -1,4 +1,4 @@
 // Stands for seedrandom in the bundles for browsers. The library uses one of its seven generators.
-import alea from "../../node_modules/seedrandom/lib/alea.js";
+import alea from "seedrandom/lib/alea.js";
 
 export default { alea };

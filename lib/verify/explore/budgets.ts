@@ -23,14 +23,14 @@ export class Budgets {
   /** Whether any bound needs a counter. */
   readonly isCounting: boolean;
   /** Each counter's index in a budget, by kind of event ("crashes") or by kind and node ("crashes A"). */
-  private readonly counters = new Map<string, number>();
+  readonly #counters = new Map<string, number>();
   /** The tables that intern budgets and costs. */
-  private readonly budgetTable = new Sequences();
-  private readonly costs = new Sequences();
+  readonly #budgetTable = new Sequences();
+  readonly #costs = new Sequences();
   /** The remaining budget, by budget id and cost id. */
-  private readonly spendCache = new PairMap();
+  readonly #spendCache = new PairMap();
   /** The cost of one event, by kind and node. `affords` needs it in almost every state. */
-  private readonly singleCosts: { [fault in BoundedEvent]?: number[] } = {};
+  readonly #singleCosts: { [fault in BoundedEvent]?: number[] } = {};
 
   constructor(
     private readonly bounds: FaultBounds & { readonly firings?: number },
@@ -46,20 +46,20 @@ export class Budgets {
           : Object.entries(bound).map(([node, maxCount]) => [`${fault} ${node}`, maxCount]);
       for (const [name, maxCount] of namedBounds) {
         if (maxCount === Infinity || maxCount === 0) continue;
-        this.counters.set(name, initialCounts.length);
+        this.#counters.set(name, initialCounts.length);
         initialCounts.push(maxCount);
       }
     }
     this.isCounting = initialCounts.length > 0;
-    this.initial = this.budgetTable.intern(initialCounts);
+    this.initial = this.#budgetTable.intern(initialCounts);
   }
 
   /** Whether the fault may happen to the node in some run. */
   allows(fault: BoundedEvent, node: number): boolean {
-    return this.boundOf(fault, node) > 0;
+    return this.#boundOf(fault, node) > 0;
   }
 
-  private boundOf(fault: BoundedEvent, node: number): number {
+  #boundOf(fault: BoundedEvent, node: number): number {
     if (node >= this.crashableNodeCount && (fault === "crashes" || fault === "restarts" || fault === "lostSaves"))
       return 0;
     const bound = this.bounds[fault] ?? (fault === "firings" ? Infinity : 0);
@@ -69,30 +69,32 @@ export class Budgets {
   /** The cost of these faults together at this node: `noCost`, `refused`, or a cost's id. */
   cost(faults: readonly BoundedEvent[], node: number): number {
     if (!faults.every((fault) => this.allows(fault, node))) return refused;
-    const counters = faults.map((fault) => this.counterIndexOf(fault, node)).filter((counter) => counter !== undefined);
-    return this.costs.intern(counters.toSorted((a, b) => a - b));
+    const counters = faults
+      .map((fault) => this.#counterIndexOf(fault, node))
+      .filter((counter) => counter !== undefined);
+    return this.#costs.intern(counters.toSorted((a, b) => a - b));
   }
 
-  private counterIndexOf(fault: BoundedEvent, node: number): number | undefined {
-    return this.counters.get(fault) ?? this.counters.get(`${fault} ${this.nodes[node]!}`);
+  #counterIndexOf(fault: BoundedEvent, node: number): number | undefined {
+    return this.#counters.get(fault) ?? this.#counters.get(`${fault} ${this.nodes[node]!}`);
   }
 
   /** The budget after paying the cost, or `refused`. */
   spend(budget: number, cost: number): number {
     if (cost === noCost) return budget;
-    const cached = this.spendCache.get(budget, cost);
+    const cached = this.#spendCache.get(budget, cost);
     // `refused` is cached as −2, since −1 means a cache miss.
     if (cached !== -1) return cached === -2 ? refused : cached;
-    const remaining = [...this.budgetTable.items(budget)];
-    for (const counter of this.costs.items(cost)) remaining[counter]! -= 1;
-    const result = remaining.some((count) => count < 0) ? refused : this.budgetTable.intern(remaining);
-    this.spendCache.set(budget, cost, result === refused ? -2 : result);
+    const remaining = [...this.#budgetTable.items(budget)];
+    for (const counter of this.#costs.items(cost)) remaining[counter]! -= 1;
+    const result = remaining.some((count) => count < 0) ? refused : this.#budgetTable.intern(remaining);
+    this.#spendCache.set(budget, cost, result === refused ? -2 : result);
     return result;
   }
 
   /** Whether the fault may still happen to the node. */
   affords(budget: number, fault: BoundedEvent, node: number): boolean {
-    const costs = (this.singleCosts[fault] ??= []);
+    const costs = (this.#singleCosts[fault] ??= []);
     const cost = (costs[node] ??= this.cost([fault], node));
     return cost !== refused && this.spend(budget, cost) !== refused;
   }

@@ -33,36 +33,36 @@ export class Catalogue {
   readonly handlers: Handlers;
   /** All distinct bundles, indexed by id. */
   readonly bundles: Bundle[] = [{ sends: [], events: [] }];
-  private readonly bundleIds = new Map<string, number>([["|", noEffects]]);
+  readonly #bundleIds = new Map<string, number>([["|", noEffects]]);
   /** Messages, as pairs of a sender and contents. The receiver is implied by the inbox that holds the message. */
-  private readonly messages = new Pairs();
-  private readonly indexByNode: ReadonlyMap<NodeId, number>;
+  readonly #messages = new Pairs();
+  readonly #indexByNode: ReadonlyMap<NodeId, number>;
 
   constructor(readonly setting: Setting) {
     const { nodes, time, network, faults, firings } = setting;
     this.timers = new Timers(this.values, time);
-    this.inboxes = new Inboxes(network, (message) => this.messages.left(message));
+    this.inboxes = new Inboxes(network, (message) => this.#messages.left(message));
     this.budgets = new Budgets({ ...faults, firings }, nodes, setting.members.length);
     this.histories = new Histories(nodes);
     // The order of a step's effects matters only if a crash can come between them.
     const orderMatters = nodes.some((_, node) => this.budgets.allows("crashes", node));
     this.handlers = new Handlers(this.values, setting, orderMatters);
-    this.indexByNode = new Map(nodes.map((node, index) => [node, index]));
+    this.#indexByNode = new Map(nodes.map((node, index) => [node, index]));
   }
 
   /** Interns a message, given its sender's index and the id of its contents. */
   message(from: number, contents: number): number {
-    return this.messages.intern(from, contents);
+    return this.#messages.intern(from, contents);
   }
 
   /** The node index of a message's sender. */
   sender(message: number): number {
-    return this.messages.left(message);
+    return this.#messages.left(message);
   }
 
   /** The id in `values` of a message's contents. */
   contents(message: number): number {
-    return this.messages.right(message);
+    return this.#messages.right(message);
   }
 
   /** Decodes a message's id and its receiver's index into node names and data. */
@@ -78,24 +78,24 @@ export class Catalogue {
     for (const effect of effects) {
       const { node } = call;
       if (effect.kind === "send") {
-        sends.push(this.receiverIndexOf(call, effect.to), this.message(node, this.values.intern(effect.message)));
+        sends.push(this.#receiverIndexOf(call, effect.to), this.message(node, this.values.intern(effect.message)));
       } else if (effect.kind === "invoke" || effect.kind === "complete") {
         const data = effect.kind === "invoke" ? effect.operation : effect.result;
         events.push(this.histories.event({ kind: effect.kind, node, data }));
       }
     }
     const key = `${sends.join()}|${events.join()}`;
-    if (!this.bundleIds.has(key)) this.bundleIds.set(key, this.bundles.push({ sends, events }) - 1);
-    return this.bundleIds.get(key)!;
+    if (!this.#bundleIds.has(key)) this.#bundleIds.set(key, this.bundles.push({ sends, events }) - 1);
+    return this.#bundleIds.get(key)!;
   }
 
   /** A node's index, by its name. */
   place(node: NodeId): number {
-    return this.indexByNode.get(node)!;
+    return this.#indexByNode.get(node)!;
   }
 
-  private receiverIndexOf(call: HandlerCall, to: NodeId): number {
-    const index = this.indexByNode.get(to);
+  #receiverIndexOf(call: HandlerCall, to: NodeId): number {
+    const index = this.#indexByNode.get(to);
     if (index !== undefined) return index;
     const names = this.setting.nodes.join(", ");
     throw this.handlers.error(call, `called send(${to}): there is no node of that name; the nodes are ${names}`);
@@ -129,55 +129,55 @@ interface History {
  * checker could distinguish are then equal.
  */
 class Histories {
-  private readonly histories: History[] = [];
-  private readonly historyIds = new Map<string, number>();
-  private readonly events: OperationEvent[] = [];
-  private readonly eventIds = new Map<string, number>();
+  readonly #histories: History[] = [];
+  readonly #historyIds = new Map<string, number>();
+  readonly #events: OperationEvent[] = [];
+  readonly #eventIds = new Map<string, number>();
   /** The extended history's id, by history id and event id. */
-  private readonly extensionCache = new PairMap();
+  readonly #extensionCache = new PairMap();
   /** The id of the empty history. */
   readonly empty: number;
 
   constructor(private readonly nodes: readonly NodeId[]) {
-    this.empty = this.intern({ entries: [], time: 0 });
+    this.empty = this.#intern({ entries: [], time: 0 });
   }
 
   operations(history: number): readonly Operation[] {
-    return this.histories[history]!.entries;
+    return this.#histories[history]!.entries;
   }
 
   /** Whether any operation has returned; undefined if none was invoked. */
   get hasResults(): boolean | undefined {
-    return this.events.length === 0 ? undefined : this.events.some(({ kind }) => kind === "complete");
+    return this.#events.length === 0 ? undefined : this.#events.some(({ kind }) => kind === "complete");
   }
 
   /** Interns an event, and returns its id. */
   event(event: OperationEvent): number {
     const key = `${event.kind} ${event.node} ${canonical(event.data)}`;
-    let id = this.eventIds.get(key);
+    let id = this.#eventIds.get(key);
     if (id === undefined) {
-      id = this.events.push(event) - 1;
-      this.eventIds.set(key, id);
+      id = this.#events.push(event) - 1;
+      this.#eventIds.set(key, id);
     }
     return id;
   }
 
   /** The history after an event, or −1 if a client completes an operation without having begun one. */
   extend(history: number, event: number): number {
-    const cached = this.extensionCache.get(history, event);
+    const cached = this.#extensionCache.get(history, event);
     if (cached >= 0) return cached;
-    const { kind, node, data } = this.events[event]!;
+    const { kind, node, data } = this.#events[event]!;
     const extended =
       kind === "invoke"
-        ? this.invoke(this.histories[history]!, node, data)
-        : completeOperation(this.histories[history]!, node, data);
+        ? this.#invoke(this.#histories[history]!, node, data)
+        : completeOperation(this.#histories[history]!, node, data);
     if (!extended) return -1;
-    const id = this.intern(extended);
-    this.extensionCache.set(history, event, id);
+    const id = this.#intern(extended);
+    this.#extensionCache.set(history, event, id);
     return id;
   }
 
-  private invoke(history: History, node: number, operation: Data): History {
+  #invoke(history: History, node: number, operation: Data): History {
     const time = history.time + (history.time % 2);
     const entry: HistoryEntry = { client: this.nodes[node]!, node, operation, invoked: time };
     // Operations invoked at one time are sorted by client; those of one client keep their order.
@@ -188,7 +188,7 @@ class Histories {
 
   /** The history with its node names permuted, for symmetry reduction. */
   renamed(history: number, newIndexOf: (node: number) => number, rename: (data: Data) => Data): number {
-    const { entries, time } = this.histories[history]!;
+    const { entries, time } = this.#histories[history]!;
     const renamed = entries.map((entry) => {
       const node = newIndexOf(entry.node);
       const { result, ...rest } = entry;
@@ -196,10 +196,10 @@ class Histories {
       return result === undefined ? copy : { ...copy, result: rename(result) };
     });
     renamed.sort((a, b) => a.invoked - b.invoked || a.node - b.node);
-    return this.intern({ entries: renamed, time });
+    return this.#intern({ entries: renamed, time });
   }
 
-  private intern(history: History): number {
+  #intern(history: History): number {
     const key = JSON.stringify([
       history.time,
       history.entries.map((entry) => [
@@ -210,10 +210,10 @@ class Histories {
         entry.result === undefined ? "" : canonical(entry.result),
       ]),
     ]);
-    let id = this.historyIds.get(key);
+    let id = this.#historyIds.get(key);
     if (id === undefined) {
-      id = this.histories.push(history) - 1;
-      this.historyIds.set(key, id);
+      id = this.#histories.push(history) - 1;
+      this.#historyIds.set(key, id);
     }
     return id;
   }

@@ -127,7 +127,7 @@ function controlOf(options: ExploreOptions, { guard, name, ...changed }: ReturnT
 }
 
 class PrintedCheck extends Printed implements DeclaredCheck {
-  private removedParts: readonly RemovedPart[] | undefined;
+  #removedParts: readonly RemovedPart[] | undefined;
 
   constructor(
     readonly own: Exploration,
@@ -142,7 +142,7 @@ class PrintedCheck extends Printed implements DeclaredCheck {
   }
 
   get parts(): readonly RemovedPart[] {
-    return (this.removedParts ??= this.searches.removeParts());
+    return (this.#removedParts ??= this.searches.removeParts());
   }
 
   widen(): readonly Widened[] {

@@ -61,17 +61,17 @@ const maxSampleRuns = 400;
 /** The hidden-state check for one node. */
 export class HiddenState {
   /** The states with aliases that handlers produced, one for each distinct state and pattern of aliasing. */
-  private readonly aliasedStates = new Map<string, readonly [number: number, state: Data]>();
+  readonly #aliasedStates = new Map<string, readonly [number: number, state: Data]>();
   /** The same for states with frozen parts. */
-  private readonly frozenStates = new Map<string, readonly [number: number, state: Data]>();
+  readonly #frozenStates = new Map<string, readonly [number: number, state: Data]>();
 
   /** Called with each state that a handler produces. */
   add(stateId: number, state: Data): void {
-    const frozenParts = this.frozenStates.size < maxFrozenRuns ? frozenPartsOf(ownFields(state)) : [];
-    if (frozenParts.length > 0) this.frozenStates.set(`${stateId} ${frozenParts.join()}`, [stateId, state]);
+    const frozenParts = this.#frozenStates.size < maxFrozenRuns ? frozenPartsOf(ownFields(state)) : [];
+    if (frozenParts.length > 0) this.#frozenStates.set(`${stateId} ${frozenParts.join()}`, [stateId, state]);
     if (!hasAlias(state)) return;
     const key = `${stateId} ${aliasesIn(state).join()}`;
-    if (!this.aliasedStates.has(key)) this.aliasedStates.set(key, [stateId, state]);
+    if (!this.#aliasedStates.has(key)) this.#aliasedStates.set(key, [stateId, state]);
   }
 
   /**
@@ -79,15 +79,15 @@ export class HiddenState {
    * @param steps all of the node's steps, in the order in which the search found them
    */
   remarkOn(steps: readonly LocalStep[]): string | undefined {
-    return this.followAliases(steps) ?? this.followFrozenParts(steps) ?? replaySampledPaths(steps);
+    return this.#followAliases(steps) ?? this.#followFrozenParts(steps) ?? replaySampledPaths(steps);
   }
 
   /** Repeats the steps from states with frozen parts, which a handler can change only in the checker's copy. */
-  private followFrozenParts(steps: readonly LocalStep[]): string | undefined {
-    if (this.frozenStates.size === 0) return undefined;
+  #followFrozenParts(steps: readonly LocalStep[]): string | undefined {
+    if (this.#frozenStates.size === 0) return undefined;
     const stepsFrom = groupByState(steps);
     let runs = 0;
-    for (const [stateId, state] of this.frozenStates.values()) {
+    for (const [stateId, state] of this.#frozenStates.values()) {
       for (const step of stepsFrom.get(stateId) ?? []) {
         if (++runs > maxFrozenRuns) return undefined;
         const next = step.repeat(cloneDraft(state));
@@ -102,12 +102,12 @@ export class HiddenState {
   }
 
   /** Repeats the steps from each aliased state with its aliases intact, and returns a warning if one differs. */
-  private followAliases(steps: readonly LocalStep[]): string | undefined {
-    if (this.aliasedStates.size === 0) return undefined;
+  #followAliases(steps: readonly LocalStep[]): string | undefined {
+    if (this.#aliasedStates.size === 0) return undefined;
     const stepsFrom = groupByState(steps);
     let runs = 0;
     // The loop also visits the entries that it adds.
-    for (const [stateId, state] of this.aliasedStates.values()) {
+    for (const [stateId, state] of this.#aliasedStates.values()) {
       if (runs > maxAliasRuns + steps.length) return `runs may have been left out: ${aliasAdvice(aliasesIn(state))}.`;
       for (const step of stepsFrom.get(stateId) ?? []) {
         runs++;

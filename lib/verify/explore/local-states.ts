@@ -27,11 +27,11 @@ interface InternTables {
 }
 
 export class Cells {
-  private readonly stateSavedPairs = new Pairs();
-  private readonly slots = new Pairs();
-  private readonly cells = new Pairs();
+  readonly #stateSavedPairs = new Pairs();
+  readonly #slots = new Pairs();
+  readonly #cells = new Pairs();
   /** The results of `receive`, by cell and message id. */
-  private readonly receiveCache = new PairMap();
+  readonly #receiveCache = new PairMap();
   /** A cache of each cell's node state as data, which properties read in every explored state. */
   readonly shown: (Data | undefined)[] = [];
 
@@ -39,41 +39,41 @@ export class Cells {
 
   /** Interns a slot, and returns its id. */
   slot({ state, saved, timers }: Slot): number {
-    return this.slots.intern(this.stateSavedPairs.intern(state, saved), timers);
+    return this.#slots.intern(this.#stateSavedPairs.intern(state, saved), timers);
   }
 
   /** Decodes a slot's id. */
   parts(slot: number): Slot {
-    const stateAndSaved = this.slots.left(slot);
+    const stateAndSaved = this.#slots.left(slot);
     return {
-      state: this.stateSavedPairs.left(stateAndSaved),
-      saved: this.stateSavedPairs.right(stateAndSaved),
-      timers: this.slots.right(slot),
+      state: this.#stateSavedPairs.left(stateAndSaved),
+      saved: this.#stateSavedPairs.right(stateAndSaved),
+      timers: this.#slots.right(slot),
     };
   }
 
   /** Interns a cell, and returns its id. */
   cell(slot: number, inbox: number): number {
-    return this.cells.intern(slot, inbox);
+    return this.#cells.intern(slot, inbox);
   }
 
   slotOf(cell: number): number {
-    return this.cells.left(cell);
+    return this.#cells.left(cell);
   }
 
   /** The id of the cell's inbox. */
   inbox(cell: number): number {
-    return this.cells.right(cell);
+    return this.#cells.right(cell);
   }
 
   /** The cell's slot, decoded. */
   partsOf(cell: number): Slot {
-    return this.parts(this.cells.left(cell));
+    return this.parts(this.#cells.left(cell));
   }
 
   /** The id of the node's state, or `down`. */
   stateId(cell: number): number {
-    return this.stateSavedPairs.left(this.slots.left(this.cells.left(cell)));
+    return this.#stateSavedPairs.left(this.#slots.left(this.#cells.left(cell)));
   }
 
   isDown(cell: number): boolean {
@@ -82,7 +82,7 @@ export class Cells {
 
   /** The id of the cell's set of timers. */
   timerSet(cell: number): number {
-    return this.slots.right(this.cells.left(cell));
+    return this.#slots.right(this.#cells.left(cell));
   }
 
   timers(cell: number): readonly SetTimer[] {
@@ -99,30 +99,33 @@ export class Cells {
 
   /** The cell with one more message in its inbox. */
   receive(cell: number, message: number): number {
-    const cached = this.receiveCache.get(cell, message);
+    const cached = this.#receiveCache.get(cell, message);
     if (cached >= 0) return cached;
-    const after = this.cells.intern(this.cells.left(cell), this.catalogue.inboxes.add(this.cells.right(cell), message));
-    this.receiveCache.set(cell, message, after);
+    const after = this.#cells.intern(
+      this.#cells.left(cell),
+      this.catalogue.inboxes.add(this.#cells.right(cell), message),
+    );
+    this.#receiveCache.set(cell, message, after);
     return after;
   }
 
   /** The cell with its inbox emptied, for a node that will never read it. */
   purge(cell: number): number {
-    return this.cells.intern(this.cells.left(cell), emptyInbox);
+    return this.#cells.intern(this.#cells.left(cell), emptyInbox);
   }
 
   /** The cell with another set of timers. */
   withTimers(cell: number, timers: number): number {
     if (timers === this.timerSet(cell)) return cell;
-    const stateAndSaved = this.slots.left(this.slotOf(cell));
-    return this.cell(this.slots.intern(stateAndSaved, timers), this.inbox(cell));
+    const stateAndSaved = this.#slots.left(this.slotOf(cell));
+    return this.cell(this.#slots.intern(stateAndSaved, timers), this.inbox(cell));
   }
 
   /** The cell after an elapsed time in the given range. @deprecated It forgets the differences between timers. */
   aged(cell: number, minElapsedMs: number, maxElapsedMs: number): number {
     const parts = this.partsOf(cell);
     const timers = this.catalogue.timers.aged(parts.timers, minElapsedMs, maxElapsedMs);
-    return this.cells.intern(this.slot({ ...parts, timers }), this.inbox(cell));
+    return this.#cells.intern(this.slot({ ...parts, timers }), this.inbox(cell));
   }
 }
 
@@ -133,9 +136,9 @@ export const emptyInbox = 0;
  * equivalent inboxes get the same id. The kinds of network differ only in that form and in what may arrive next.
  */
 export class Inboxes {
-  private readonly lists = new Sequences();
-  private readonly addCache = new PairMap();
-  private readonly removeCache = new PairMap();
+  readonly #lists = new Sequences();
+  readonly #addCache = new PairMap();
+  readonly #removeCache = new PairMap();
 
   /** @param senderOf the sender of a message, by the message's id */
   constructor(
@@ -145,7 +148,7 @@ export class Inboxes {
 
   /** The inbox's messages, in the normal form. */
   contents(inbox: number): readonly number[] {
-    return this.lists.items(inbox);
+    return this.#lists.items(inbox);
   }
 
   /** Interns an inbox. Each sender's messages must be listed in the order in which they were sent. */
@@ -154,33 +157,33 @@ export class Inboxes {
   }
 
   add(inbox: number, message: number): number {
-    const cached = this.addCache.get(inbox, message);
+    const cached = this.#addCache.get(inbox, message);
     if (cached >= 0) return cached;
     const before = this.contents(inbox);
     let after = before;
     // A persistent network keeps each message for repeated delivery, so one copy is enough.
     if (this.network !== "persistent" || !before.includes(message)) {
-      const index = before.findIndex((other) => this.comesBefore(message, other));
+      const index = before.findIndex((other) => this.#comesBefore(message, other));
       after = before.toSpliced(index < 0 ? before.length : index, 0, message);
     }
-    const id = this.lists.intern(after);
-    this.addCache.set(inbox, message, id);
+    const id = this.#lists.intern(after);
+    this.#addCache.set(inbox, message, id);
     return id;
   }
 
   /** The inbox's sort order: by id, or on ordered links by sender, so that each sender's messages keep their order. */
-  private comesBefore(message: number, other: number): boolean {
+  #comesBefore(message: number, other: number): boolean {
     if (this.network === "ordered") return this.senderOf(message) < this.senderOf(other);
     return message < other;
   }
 
   /** The inbox after one copy of `message`, which must be among `next`, has arrived or is lost. */
   remove(inbox: number, message: number): number {
-    const cached = this.removeCache.get(inbox, message);
+    const cached = this.#removeCache.get(inbox, message);
     if (cached >= 0) return cached;
     const before = this.contents(inbox);
-    const id = this.lists.intern(before.toSpliced(before.indexOf(message), 1));
-    this.removeCache.set(inbox, message, id);
+    const id = this.#lists.intern(before.toSpliced(before.indexOf(message), 1));
+    this.#removeCache.set(inbox, message, id);
     return id;
   }
 
@@ -218,7 +221,7 @@ export class Timers {
   /** Whether any handler has set a timer. */
   hasAny = false;
   /** The decoded sets of timers, by id. */
-  private readonly lists = new Map<number, readonly SetTimer[]>();
+  readonly #lists = new Map<number, readonly SetTimer[]>();
 
   constructor(
     private readonly values: Values,
@@ -229,7 +232,7 @@ export class Timers {
 
   /** Decodes the id of a set of timers into a list, sorted by name. */
   of(timers: number): readonly SetTimer[] {
-    let list = this.lists.get(timers);
+    let list = this.#lists.get(timers);
     if (!list) {
       const record = this.values.value(timers) as { readonly [name: string]: StoredTimer };
       list = Object.entries(record).map(([name, remaining]) =>
@@ -237,7 +240,7 @@ export class Timers {
           ? { name, minMs: 0, maxMs: Infinity }
           : { name, minMs: remaining[0], maxMs: remaining[1], ties: remaining[2] },
       );
-      this.lists.set(timers, list);
+      this.#lists.set(timers, list);
     }
     return list;
   }
@@ -245,7 +248,7 @@ export class Timers {
   /** The timers after a handler's effects. */
   after(timers: number, effects: readonly Effect[]): number {
     if (!effects.some((effect) => effect.kind === "setTimer" || effect.kind === "cancelTimer")) return timers;
-    const record = this.copy(timers);
+    const record = this.#copy(timers);
     for (const effect of effects) {
       if (effect.kind === "cancelTimer") delete record[effect.timer];
       else if (effect.kind === "setTimer") {
@@ -258,7 +261,7 @@ export class Timers {
 
   /** The id of the set of timers without the named one. */
   without(timers: number, name: string): number {
-    const record = this.copy(timers);
+    const record = this.#copy(timers);
     delete record[name];
     return this.values.intern(record);
   }
@@ -274,7 +277,7 @@ export class Timers {
   }
 
   /** A writable record of the timers, by name. */
-  private copy(timers: number): { [name: string]: Data } {
+  #copy(timers: number): { [name: string]: Data } {
     return { ...(this.values.value(timers) as { readonly [name: string]: Data }) };
   }
 }

@@ -48,29 +48,29 @@ export function protocolSymmetry(subject: ProtocolRows): () => void {
 /** Hashes and permutes the names of interchangeable nodes in the current state. */
 class ExchangeableNodes implements Exchangeable {
   /** The index of each node's symmetry group. */
-  private readonly groupOf = new Map<NodeId, number>();
+  readonly #groupOf = new Map<NodeId, number>();
   /** For each node: the results of `fingerprintInCell`, by cell and name index. */
-  private readonly weights: readonly PairMap[];
+  readonly #weights: readonly PairMap[];
   /** For each node: the results of `renamedCell`, by cell and the permutation's number. */
-  private readonly renamedCells: readonly PairMap[];
-  private readonly renamedHistories = new PairMap();
+  readonly #renamedCells: readonly PairMap[];
+  readonly #renamedHistories = new PairMap();
 
   constructor(private readonly subject: ProtocolRows) {
     subject.setting.symmetry.forEach((group, groupIndex) =>
-      group.forEach((node) => this.groupOf.set(node, groupIndex)),
+      group.forEach((node) => this.#groupOf.set(node, groupIndex)),
     );
-    this.weights = subject.nodes.map(() => new PairMap());
-    this.renamedCells = subject.nodes.map(() => new PairMap());
+    this.#weights = subject.nodes.map(() => new PairMap());
+    this.#renamedCells = subject.nodes.map(() => new PairMap());
   }
 
   /** A hash of how the current state uses the name. Nodes are ranked by it to find the canonical state. */
   weight(name: NodeId): number {
     const { nodes } = this.subject.catalogue.setting;
     const nameIndex = nodes.indexOf(name);
-    let sum = this.fingerprintInHistory(name);
+    let sum = this.#fingerprintInHistory(name);
     for (let node = 0; node < nodes.length; node++) {
-      const hash = this.fingerprintInCell(node, this.subject.states.get(node), nameIndex);
-      const group = this.groupOf.get(nodes[node]!);
+      const hash = this.#fingerprintInCell(node, this.subject.states.get(node), nameIndex);
+      const group = this.#groupOf.get(nodes[node]!);
       const ownerTag = node === nameIndex ? -1 : group === undefined ? 1000 + node : group;
       sum = (sum + mix(ownerTag, hash)) | 0;
     }
@@ -78,28 +78,28 @@ class ExchangeableNodes implements Exchangeable {
   }
 
   /** A fingerprint of how the node with index `nameIndex` occurs in a cell of `node`. */
-  private fingerprintInCell(node: number, cell: number, nameIndex: number): number {
-    const cached = this.weights[node]!.get(cell, nameIndex);
+  #fingerprintInCell(node: number, cell: number, nameIndex: number): number {
+    const cached = this.#weights[node]!.get(cell, nameIndex);
     if (cached >= 0) return cached;
     const { catalogue } = this.subject;
     const name = catalogue.setting.nodes[nameIndex]!;
     const ownerName = catalogue.setting.nodes[node]!;
-    const hash = fingerprint(this.contents(node, cell), (text) => {
+    const hash = fingerprint(this.#contents(node, cell), (text) => {
       if (text === name) return selfRole;
-      const group = this.groupOf.get(text);
+      const group = this.#groupOf.get(text);
       return group === undefined ? undefined : text === ownerName ? ownerRole : firstGroupRole + group;
     });
-    this.weights[node]!.set(cell, nameIndex, hash);
+    this.#weights[node]!.set(cell, nameIndex, hash);
     return hash;
   }
 
-  private fingerprintInHistory(name: NodeId): number {
+  #fingerprintInHistory(name: NodeId): number {
     const { catalogue, surroundings: budgetHistoryPairs, surroundingsColumn: sharedColumn } = this.subject;
     const history = budgetHistoryPairs.right(this.subject.states.get(sharedColumn));
     if (history === catalogue.histories.empty) return 0;
     const roleOf = (word: string): number | undefined => {
       if (word === name) return selfRole;
-      const group = this.groupOf.get(word);
+      const group = this.#groupOf.get(word);
       return group === undefined ? undefined : firstGroupRole + group;
     };
     // Concurrent operations are sorted by their nodes' indices, so neither that order nor an index may count.
@@ -112,7 +112,7 @@ class ExchangeableNodes implements Exchangeable {
   }
 
   /** A cell's whole content as one value. The order of messages counts only on an ordered link. */
-  private contents(node: number, cell: number): Data {
+  #contents(node: number, cell: number): Data {
     const { catalogue, nodes } = this.subject;
     const { cells } = nodes[node]!;
     const links: { [from: NodeId]: Data } = {};
@@ -123,7 +123,7 @@ class ExchangeableNodes implements Exchangeable {
     }
     if (catalogue.setting.network !== "ordered") {
       for (const [from, list] of Object.entries(links))
-        links[from] = sortByFingerprint(list as readonly Data[], this.groupOf);
+        links[from] = sortByFingerprint(list as readonly Data[], this.#groupOf);
     }
     const { state, saved, timers } = cells.partsOf(cell);
     const { values } = catalogue;
@@ -135,25 +135,25 @@ class ExchangeableNodes implements Exchangeable {
     const row: number[] = [];
     for (const [node, name] of catalogue.setting.nodes.entries()) {
       const newName = renaming.names.get(name);
-      row[newName === undefined ? node : catalogue.place(newName)] = this.renamedCell(
+      row[newName === undefined ? node : catalogue.place(newName)] = this.#renamedCell(
         node,
         this.subject.states.get(node),
         renaming,
       );
     }
-    row[sharedColumn] = this.renamedHistory(this.subject.states.get(sharedColumn), renaming);
+    row[sharedColumn] = this.#renamedHistory(this.subject.states.get(sharedColumn), renaming);
     return row;
   }
 
-  private renamedCell(node: number, cell: number, renaming: Renaming): number {
-    const cached = this.renamedCells[node]!.get(cell, renaming.number);
+  #renamedCell(node: number, cell: number, renaming: Renaming): number {
+    const cached = this.#renamedCells[node]!.get(cell, renaming.number);
     if (cached >= 0) return cached;
     const { catalogue, nodes } = this.subject;
     const sourceCells = nodes[node]!.cells;
-    const targetCells = nodes[this.renamedIndexOf(node, renaming)]!.cells;
+    const targetCells = nodes[this.#renamedIndexOf(node, renaming)]!.cells;
     const { values, inboxes } = catalogue;
     const messages = inboxes.contents(sourceCells.inbox(cell)).map((message) => {
-      const from = this.renamedIndexOf(catalogue.sender(message), renaming);
+      const from = this.#renamedIndexOf(catalogue.sender(message), renaming);
       return catalogue.message(from, values.renamed(catalogue.contents(message), renaming));
     });
     const { state, saved, timers } = sourceCells.partsOf(cell);
@@ -163,31 +163,31 @@ class ExchangeableNodes implements Exchangeable {
       timers: values.renamed(timers, renaming),
     });
     const renamed = targetCells.cell(slot, inboxes.of(messages));
-    this.renamedCells[node]!.set(cell, renaming.number, renamed);
+    this.#renamedCells[node]!.set(cell, renaming.number, renamed);
     return renamed;
   }
 
-  private renamedIndexOf(node: number, renaming: Renaming): number {
+  #renamedIndexOf(node: number, renaming: Renaming): number {
     const { catalogue } = this.subject;
     const newName = renaming.names.get(catalogue.setting.nodes[node]!);
     return newName === undefined ? node : catalogue.place(newName);
   }
 
-  private renamedHistory(budgetAndHistory: number, renaming: Renaming): number {
+  #renamedHistory(budgetAndHistory: number, renaming: Renaming): number {
     const { catalogue, surroundings: budgetHistoryPairs } = this.subject;
     const history = budgetHistoryPairs.right(budgetAndHistory);
     if (history === catalogue.histories.empty) return budgetAndHistory;
-    const cached = this.renamedHistories.get(budgetAndHistory, renaming.number);
+    const cached = this.#renamedHistories.get(budgetAndHistory, renaming.number);
     if (cached >= 0) return cached;
     const renamed = budgetHistoryPairs.intern(
       budgetHistoryPairs.left(budgetAndHistory),
       catalogue.histories.renamed(
         history,
-        (node) => this.renamedIndexOf(node, renaming),
+        (node) => this.#renamedIndexOf(node, renaming),
         (data) => renameIn(data, renaming.names),
       ),
     );
-    this.renamedHistories.set(budgetAndHistory, renaming.number, renamed);
+    this.#renamedHistories.set(budgetAndHistory, renaming.number, renamed);
     return renamed;
   }
 }

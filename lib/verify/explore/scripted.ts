@@ -56,9 +56,9 @@ export function scripted(self: NodeId, script: Script): AnyProtocol {
 class ScriptRun {
   /** The command that the script waits on now. */
   wait: WaitCommand | undefined;
-  private readonly generator: ReturnType<Script>;
+  readonly #generator: ReturnType<Script>;
   /** The index of the script's next random choice in `state.drawn`. */
-  private choiceIndex = 0;
+  #choiceIndex = 0;
 
   constructor(
     self: NodeId,
@@ -69,16 +69,16 @@ class ScriptRun {
     const now = (): never => {
       throw new Error("read client.nowMs; the checker has no clock: use client.sleep and timeoutMs");
     };
-    this.generator = script(
+    this.#generator = script(
       scriptContext(
         self,
-        exhaustiveRandom((optionCount) => this.nextChoice(optionCount)),
+        exhaustiveRandom((optionCount) => this.#nextChoice(optionCount)),
         now,
       ),
     );
     if (state.waitsFor === null) return;
-    this.wait = this.runToNextWait(null, false);
-    for (const waitResult of state.heard) this.wait = this.runToNextWait(waitResult, false);
+    this.wait = this.#runToNextWait(null, false);
+    for (const waitResult of state.heard) this.wait = this.#runToNextWait(waitResult, false);
   }
 
   /** Logs the result of a wait, and resumes the script. */
@@ -89,16 +89,16 @@ class ScriptRun {
 
   /** Runs the script until it waits again, and executes its commands. */
   resume(waitResult: Data): void {
-    this.wait = this.runToNextWait(waitResult, true);
+    this.wait = this.#runToNextWait(waitResult, true);
     this.state.waitsFor = this.wait?.kind ?? null;
-    if (this.wait) this.startWait(this.wait);
+    if (this.wait) this.#startWait(this.wait);
   }
 
   /** Runs the script to its next wait; undefined if it ends. `shouldSend` is false while the log is replayed. */
-  private runToNextWait(waitResult: Data, shouldSend: boolean): WaitCommand | undefined {
+  #runToNextWait(waitResult: Data, shouldSend: boolean): WaitCommand | undefined {
     let input = waitResult;
     for (let sends = 0; sends < maxConsecutiveSends; sends++) {
-      const { done, value } = this.generator.next(input);
+      const { done, value } = this.#generator.next(input);
       if (done) return undefined;
       const command = value as ScriptCommand | undefined;
       if (command?.kind !== "send") return command;
@@ -108,7 +108,7 @@ class ScriptRun {
     throw new RangeError(`sent ${maxConsecutiveSends} messages without a wait: yield client.sleep(…) between them`);
   }
 
-  private startWait(wait: WaitCommand): void {
+  #startWait(wait: WaitCommand): void {
     const { out } = this;
     if (wait.kind === "call") {
       out.invoke(wait.operation ?? wait.request);
@@ -121,11 +121,11 @@ class ScriptRun {
     out.setTimer("wait", [ms, ms]);
   }
 
-  private nextChoice(optionCount: number): number {
+  #nextChoice(optionCount: number): number {
     const { drawn: choices } = this.state;
-    if (this.choiceIndex === choices.length)
+    if (this.#choiceIndex === choices.length)
       choices.push(this.out.choose(Array.from({ length: optionCount }, (_, index) => index)));
-    return choices[this.choiceIndex++]!;
+    return choices[this.#choiceIndex++]!;
   }
 }
 

@@ -49,50 +49,50 @@ export class Search implements Visitor {
   /** For each property, the state where an `always` fails, a `sometimes` holds, or a goal is unreachable. */
   readonly findings: (number | undefined)[];
   /** For each property that a step has violated, by its index: the state from which that step was taken. */
-  private readonly stepSources = new Map<number, number>();
+  readonly #stepSources = new Map<number, number>();
   /** The indices of the properties about steps. */
-  private readonly stepProperties: readonly number[];
+  readonly #stepProperties: readonly number[];
   /** Each state's parent in the search tree; −1 for an initial state. */
   readonly parents = new Integers(1024);
   /** Each state's depth. Only in a depth-first search. */
-  private readonly depths: Integers | undefined;
+  readonly #depths: Integers | undefined;
   /** The states still to be expanded. Only in a depth-first search. */
   private readonly stack: Integers | undefined;
   /**
    * Each state's sleep set: the nodes whose moves are redundant there (partial-order reduction). Used only if all
    * states are expanded in order, and edges are not needed.
    */
-  private readonly sleepSets: Integers | undefined;
+  readonly #sleepSets: Integers | undefined;
   /** The edges between states. Stored only if there are goals. */
-  private readonly graph: Graph | undefined;
-  private readonly goals: readonly CheckedProperty[];
-  private readonly limits: Limits;
+  readonly #graph: Graph | undefined;
+  readonly #goals: readonly CheckedProperty[];
+  readonly #limits: Limits;
   /** The state being expanded; −1 while initial states are generated. */
-  private currentState = -1;
+  #currentState = -1;
   /** In a breadth-first search, the next state to expand. States are expanded in the order of their ids. */
-  private queueHead = 0;
+  #queueHead = 0;
   /** In a breadth-first search, the id of the first state beyond the current depth. */
-  private levelEnd = 0;
-  private expandedCount = 0;
-  private hasStarted = false;
+  #levelEnd = 0;
+  #expandedCount = 0;
+  #hasStarted = false;
   /** Set when the depth limit cuts off a depth-first branch. It becomes `stop` once the stack is empty. */
-  private deferredStop: Stop | undefined;
+  #deferredStop: Stop | undefined;
   /** Whether the search has ended and the final checks of the handlers are running. */
-  private isInFinalChecks = false;
+  #isInFinalChecks = false;
 
   /** @param subject the protocol or plain model to search */
   constructor(readonly subject: Subject) {
     const { setting, properties } = subject;
-    this.limits = limitsOf(setting);
-    this.gauge = new ResourceMonitor(this.limits, setting.onProgress, setting.signal);
+    this.#limits = limitsOf(setting);
+    this.gauge = new ResourceMonitor(this.#limits, setting.onProgress, setting.signal);
     this.findings = properties.map(() => undefined);
-    this.stepProperties = properties.flatMap(({ judgeStep }, index) => (judgeStep ? index : []));
-    this.goals = properties.filter((property) => property.kind === "canAlwaysReach");
-    if (this.goals.length > 0) this.graph = new Graph();
+    this.#stepProperties = properties.flatMap(({ judgeStep }, index) => (judgeStep ? index : []));
+    this.#goals = properties.filter((property) => property.kind === "canAlwaysReach");
+    if (this.#goals.length > 0) this.#graph = new Graph();
     if (setting.order === "depth-first") {
       this.stack = new Integers();
-      this.depths = new Integers();
-    } else if (!this.graph && !subject.within && !subject.canonicalise) this.sleepSets = new Integers(1024);
+      this.#depths = new Integers();
+    } else if (!this.#graph && !subject.within && !subject.canonicalise) this.#sleepSets = new Integers(1024);
   }
 
   /** The number of distinct states found so far. */
@@ -104,57 +104,57 @@ export class Search implements Visitor {
   run(sliceMs = Infinity): void {
     this.gauge.resume();
     try {
-      withDeterminismChecks(() => this.explore(this.gauge.milliseconds + sliceMs));
+      withDeterminismChecks(() => this.#explore(this.gauge.milliseconds + sliceMs));
     } catch (error) {
       // Rethrow an interrupt instead of recording a failure, so that `interruptedExploration` can report the search.
       noticeInterrupt();
-      this.fail(error);
+      this.#fail(error);
     } finally {
       this.gauge.pause();
       if (this.finished) this.gauge.clear();
     }
   }
 
-  private fail(error: unknown): void {
+  #fail(error: unknown): void {
     this.finished = true;
     // A typed array could not grow, so the process is out of memory.
     if (error instanceof RangeError && /allocation failed|Invalid typed array length/.test(error.message)) {
       this.stop = "memory";
       return;
     }
-    this.failure = { error, state: this.isInFinalChecks ? undefined : this.currentState };
+    this.failure = { error, state: this.#isInFinalChecks ? undefined : this.#currentState };
   }
 
-  private explore(untilMs: number): void {
-    if (!this.hasStarted) {
-      this.hasStarted = true;
+  #explore(untilMs: number): void {
+    if (!this.#hasStarted) {
+      this.#hasStarted = true;
       this.subject.begin(this);
-      this.levelEnd = this.distinct;
+      this.#levelEnd = this.distinct;
     }
     while (this.stop === undefined) {
-      const state = this.nextStateToExpand();
+      const state = this.#nextStateToExpand();
       if (state < 0) break;
-      this.expand(state);
-      if (++this.expandedCount % limitCheckInterval === 0 && this.checkLimits() >= untilMs) return;
+      this.#expand(state);
+      if (++this.#expandedCount % limitCheckInterval === 0 && this.#checkLimits() >= untilMs) return;
     }
     this.finished = true;
-    if (this.stop !== "violation") this.checkGoals();
-    this.isInFinalChecks = true;
+    if (this.stop !== "violation") this.#checkGoals();
+    this.#isInFinalChecks = true;
     // Repeat a sample of handler calls to detect non-determinism, then look for data hidden outside the states.
     this.subject.checkSamples();
     if (this.stop === undefined) this.subject.checkHiddenState();
   }
 
   /** The next state to expand, or −1 where there is none. */
-  private nextStateToExpand(): number {
+  #nextStateToExpand(): number {
     const { stack } = this;
-    if (stack) return this.popState(stack);
-    if (this.queueHead === this.distinct) return -1;
-    if (this.queueHead === this.levelEnd) {
+    if (stack) return this.#popState(stack);
+    if (this.#queueHead === this.distinct) return -1;
+    if (this.#queueHead === this.#levelEnd) {
       this.depth++;
-      this.levelEnd = this.distinct;
+      this.#levelEnd = this.distinct;
     }
-    if (this.depth < (this.limits.depth ?? Infinity)) return this.queueHead++;
+    if (this.depth < (this.#limits.depth ?? Infinity)) return this.#queueHead++;
     this.stop = "depth";
     return -1;
   }
@@ -162,44 +162,44 @@ export class Search implements Visitor {
   /** The depth up to which every state was checked, or at which a violation ended the search. */
   get reached(): number {
     if (this.stop !== "violation") return this.depth;
-    const [source] = this.stepSources.values();
+    const [source] = this.#stepSources.values();
     if (source !== undefined) return this.pathTo(source).length;
-    return this.depths?.at(this.distinct - 1) ?? this.depth + (this.distinct > this.levelEnd ? 1 : 0);
+    return this.#depths?.at(this.distinct - 1) ?? this.depth + (this.distinct > this.#levelEnd ? 1 : 0);
   }
 
-  private popState(stack: Integers): number {
+  #popState(stack: Integers): number {
     while (stack.size > 0) {
       const state = stack.pop();
-      const depth = this.depths!.at(state);
+      const depth = this.#depths!.at(state);
       if (depth > this.depth) this.depth = depth;
-      if (depth < (this.limits.depth ?? Infinity)) return state;
-      this.deferredStop = "depth";
+      if (depth < (this.#limits.depth ?? Infinity)) return state;
+      this.#deferredStop = "depth";
     }
-    if (this.deferredStop) this.stop = this.deferredStop;
+    if (this.#deferredStop) this.stop = this.#deferredStop;
     return -1;
   }
 
-  private expand(state: number): void {
+  #expand(state: number): void {
     const { subject } = this;
-    this.currentState = state;
+    this.#currentState = state;
     subject.states.load(state);
-    if (subject.within && !this.isWithin(state)) {
+    if (subject.within && !this.#isWithin(state)) {
       this.leftOut++;
       return;
     }
-    this.graph?.begin(state);
+    this.#graph?.begin(state);
     const generatedBefore = this.generated;
-    const hasOmittedSteps = subject.expand(this, this.sleepSets?.at(state) ?? 0);
+    const hasOmittedSteps = subject.expand(this, this.#sleepSets?.at(state) ?? 0);
     if (hasOmittedSteps) this.heldBack++;
     else if (this.generated === generatedBefore) this.deadEnds++;
-    this.graph?.end(state, !hasOmittedSteps);
+    this.#graph?.end(state, !hasOmittedSteps);
   }
 
   /**
    * Calls `within`. Undefined for an initial state suggests a missing `return`, and is an error. Later,
    * `world.state(node)?.isReady` may well be undefined.
    */
-  private isWithin(state: number): boolean {
+  #isWithin(state: number): boolean {
     const result: unknown = this.subject.within!();
     if (typeof result === "boolean") return result;
     if (result instanceof Promise || (result === undefined && this.parents.at(state) < 0)) {
@@ -218,13 +218,13 @@ export class Search implements Visitor {
   }
 
   /** Checks the limits and reports progress. Returns the elapsed milliseconds. */
-  private checkLimits(): number {
+  #checkLimits(): number {
     const { gauge } = this;
     this.stop ??= gauge.stopsNow();
     gauge.report(() => ({
       distinct: this.distinct,
       generated: this.generated,
-      waiting: this.stack ? this.stack.size : this.distinct - this.queueHead,
+      waiting: this.stack ? this.stack.size : this.distinct - this.#queueHead,
       depth: this.depth,
       advice: adviceOnSize(this.subject.setting),
     }));
@@ -233,31 +233,31 @@ export class Search implements Visitor {
 
   /** Called for each generated state. Records it, and returns its id. */
   arrive(byFault = false): number {
-    const brokenByStep = this.stepProperties.length > 0 ? this.brokenByStep() : undefined;
+    const brokenByStep = this.#stepProperties.length > 0 ? this.#brokenByStep() : undefined;
     this.subject.canonicalise?.();
     this.generated++;
     const state = this.subject.states.add();
-    if (state === this.parents.size) this.registerState(state);
-    else if (this.depths && this.limits.depth !== undefined) this.revisitIfShorter(state);
-    if (this.graph && this.currentState >= 0) this.graph.edge(state, byFault);
-    if (brokenByStep) this.noteBrokenStep(brokenByStep, state);
+    if (state === this.parents.size) this.#registerState(state);
+    else if (this.#depths && this.#limits.depth !== undefined) this.#revisitIfShorter(state);
+    if (this.#graph && this.#currentState >= 0) this.#graph.edge(state, byFault);
+    if (brokenByStep) this.#noteBrokenStep(brokenByStep, state);
     return state;
   }
 
   /** The properties that the current step is the first to violate. Steps to known states count too. */
-  private brokenByStep(): readonly number[] | undefined {
+  #brokenByStep(): readonly number[] | undefined {
     let broken: number[] | undefined;
-    for (const index of this.stepProperties) {
+    for (const index of this.#stepProperties) {
       if (this.findings[index] !== undefined) continue;
       if (this.subject.properties[index]!.judgeStep!() !== true) (broken ??= []).push(index);
     }
     return broken;
   }
 
-  private noteBrokenStep(properties: readonly number[], state: number): void {
+  #noteBrokenStep(properties: readonly number[], state: number): void {
     for (const index of properties) {
       this.findings[index] = state;
-      this.stepSources.set(index, this.currentState);
+      this.#stepSources.set(index, this.#currentState);
     }
     if (this.subject.setting.until !== "everything") this.stop ??= "violation";
   }
@@ -273,22 +273,22 @@ export class Search implements Visitor {
   }
 
   /** Registers a new state, and checks the properties in it. */
-  private registerState(state: number): void {
-    this.parents.push(this.currentState);
-    this.sleepSets?.push(this.subject.asleep());
+  #registerState(state: number): void {
+    this.parents.push(this.#currentState);
+    this.#sleepSets?.push(this.subject.asleep());
     if (this.stack) {
-      this.depths!.push(this.currentState < 0 ? 0 : this.depths!.at(this.currentState) + 1);
+      this.#depths!.push(this.#currentState < 0 ? 0 : this.#depths!.at(this.#currentState) + 1);
       this.stack.push(state);
     }
-    this.graph?.add(this.satisfiedGoalBits());
+    this.#graph?.add(this.#satisfiedGoalBits());
     const { properties } = this.subject;
     for (let index = 0; index < properties.length; index++) {
-      if (this.findings[index] === undefined) this.checkProperty(properties[index]!, index, state);
+      if (this.findings[index] === undefined) this.#checkProperty(properties[index]!, index, state);
     }
-    if (state + 1 >= (this.limits.states ?? Infinity)) this.stop ??= "states";
+    if (state + 1 >= (this.#limits.states ?? Infinity)) this.stop ??= "states";
   }
 
-  private checkProperty(property: CheckedProperty, index: number, state: number): void {
+  #checkProperty(property: CheckedProperty, index: number, state: number): void {
     if (property.kind === "canAlwaysReach" || property.judgeStep) return;
     const verdict = property.judge();
     if (property.kind === "sometimes") {
@@ -300,43 +300,43 @@ export class Search implements Visitor {
     if (this.subject.setting.until !== "everything") this.stop ??= "violation";
   }
 
-  private satisfiedGoalBits(): number {
+  #satisfiedGoalBits(): number {
     let goals = 0;
-    for (let index = 0; index < this.goals.length; index++) {
-      if (this.goals[index]!.judge() === true) goals |= 1 << index;
+    for (let index = 0; index < this.#goals.length; index++) {
+      if (this.#goals[index]!.judge() === true) goals |= 1 << index;
     }
     return goals;
   }
 
   /** A depth-limited depth-first search must expand a state again when it finds a shorter path to it. */
-  private revisitIfShorter(state: number): void {
-    const depth = this.currentState < 0 ? 0 : this.depths!.at(this.currentState) + 1;
-    if (depth >= this.depths!.at(state)) return;
-    this.depths!.put(state, depth);
-    this.parents.put(state, this.currentState);
+  #revisitIfShorter(state: number): void {
+    const depth = this.#currentState < 0 ? 0 : this.#depths!.at(this.#currentState) + 1;
+    if (depth >= this.#depths!.at(state)) return;
+    this.#depths!.put(state, depth);
+    this.parents.put(state, this.#currentState);
     this.stack!.push(state);
   }
 
-  private checkGoals(): void {
+  #checkGoals(): void {
     const { properties } = this.subject;
     let goal = 0;
     for (let index = 0; index < properties.length; index++) {
       if (properties[index]!.kind !== "canAlwaysReach") continue;
       // The first state from which the goal is unreachable; negative if there is none.
-      const state = this.graph!.firstBlocked(goal++);
+      const state = this.#graph!.firstBlocked(goal++);
       if (state >= 0) this.findings[index] = state;
     }
   }
 
   /** What can still happen where a `canAlwaysReach` fails, and whether faults could lead to its goal after all. */
   stuck(property: CheckedProperty, state: number): StuckDiagnosis {
-    const graph = this.graph!;
-    return { wayOn: graph.wayOn(state), isSavedByFaults: graph.isSavedByFaults(state, this.goals.indexOf(property)) };
+    const graph = this.#graph!;
+    return { wayOn: graph.wayOn(state), isSavedByFaults: graph.isSavedByFaults(state, this.#goals.indexOf(property)) };
   }
 
   /** The path to a property's finding. If a step has violated the property, the path ends with that step. */
   pathToFinding(property: CheckedProperty, state: number): readonly number[] {
-    const source = this.stepSources.get(this.subject.properties.indexOf(property));
+    const source = this.#stepSources.get(this.subject.properties.indexOf(property));
     return source === undefined ? this.pathTo(state) : [...this.pathTo(source), state];
   }
 

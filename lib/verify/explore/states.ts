@@ -19,7 +19,7 @@ export class States {
   /** For each inner node, the table that interns the pairs of its children's ids. */
   private readonly tables: Pairs[] = [];
   /** Inner nodes above each column, lowest first, the root last. */
-  private readonly ancestors: Int32Array[];
+  readonly #ancestors: Int32Array[];
   /** Flags for the inner nodes that must be interned again while a row is added. */
   private readonly stale: Uint8Array;
   private readonly changedColumns = new Integers();
@@ -34,16 +34,16 @@ export class States {
     this.right = new Int32Array(innerNodeCount);
     this.stale = new Uint8Array(innerNodeCount);
     const paths: number[][] = Array.from({ length: width }, () => []);
-    this.buildTree(0, width, paths);
-    this.ancestors = paths.map((path) => Int32Array.from(path));
+    this.#buildTree(0, width, paths);
+    this.#ancestors = paths.map((path) => Int32Array.from(path));
   }
 
   /** Builds the tree over the columns from `from` to before `to`; returns the index of its root in a row. */
-  private buildTree(from: number, to: number, paths: number[][]): number {
+  #buildTree(from: number, to: number, paths: number[][]): number {
     if (to - from === 1) return from;
     const middle = (from + to) >> 1;
-    const leftIndex = this.buildTree(from, middle, paths);
-    const rightIndex = this.buildTree(middle, to, paths);
+    const leftIndex = this.#buildTree(from, middle, paths);
+    const rightIndex = this.#buildTree(middle, to, paths);
     const node = this.tables.length;
     this.left[node] = leftIndex;
     this.right[node] = rightIndex;
@@ -103,14 +103,14 @@ export class States {
   /** Adds the current row, and returns its state id. New states get consecutive ids. */
   add(): number {
     return this.changedColumns.size === 1
-      ? this.addWithOneChange(this.changedColumns.at(0))
-      : this.addWithManyChanges();
+      ? this.#addWithOneChange(this.changedColumns.at(0))
+      : this.#addWithManyChanges();
   }
 
   /** The fast path for one changed column: only its ancestors are interned again. */
-  private addWithOneChange(column: number): number {
+  #addWithOneChange(column: number): number {
     const { loaded, left, right, tables, width } = this;
-    const path = this.ancestors[column]!;
+    const path = this.#ancestors[column]!;
     let rowIndex = column;
     let id = this.current[column]!;
     for (let step = 0; step < path.length; step++) {
@@ -122,10 +122,10 @@ export class States {
     return id;
   }
 
-  private addWithManyChanges(): number {
+  #addWithManyChanges(): number {
     const { current, loaded, stale, left, right, tables, width } = this;
     for (let index = 0; index < this.changedColumns.size; index++) {
-      const path = this.ancestors[this.changedColumns.at(index)]!;
+      const path = this.#ancestors[this.changedColumns.at(index)]!;
       for (let step = 0; step < path.length && stale[path[step]!] === 0; step++) stale[path[step]!] = 1;
     }
     for (let node = 0; node < stale.length; node++) {

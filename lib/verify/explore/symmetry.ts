@@ -19,7 +19,7 @@ export interface Exchangeable {
 
 /** Creates and caches renamings (permutations of names), each with a unique id. */
 export class Renamings {
-  private readonly cache = new Map<string, Renaming>();
+  readonly #cache = new Map<string, Renaming>();
 
   /** The renaming that takes `from[n]` to `to[n]`. */
   of(from: readonly string[], to: readonly string[]): Renaming {
@@ -27,10 +27,10 @@ export class Renamings {
       .map((name, index) => `${name}>${to[index]!}`)
       .toSorted()
       .join();
-    let renaming = this.cache.get(key);
+    let renaming = this.#cache.get(key);
     if (!renaming) {
-      renaming = { number: this.cache.size, names: new Map(from.map((name, index) => [name, to[index]!])) };
-      this.cache.set(key, renaming);
+      renaming = { number: this.#cache.size, names: new Map(from.map((name, index) => [name, to[index]!])) };
+      this.#cache.set(key, renaming);
     }
     return renaming;
   }
@@ -83,10 +83,10 @@ export function imagesOf<Value>(
 export class Canonicaliser {
   /** Renamings that together generate every permutation. */
   readonly generators: readonly Renaming[];
-  private readonly renamings = new Renamings();
-  private readonly renamingsByGroup: readonly (readonly Renaming[])[];
+  readonly #renamings = new Renamings();
+  readonly #renamingsByGroup: readonly (readonly Renaming[])[];
   /** The id of the newest representative. */
-  private newestState = -1;
+  #newestState = -1;
 
   constructor(
     private readonly subject: Pick<Subject, "setting" | "states" | "properties" | "within">,
@@ -95,26 +95,26 @@ export class Canonicaliser {
     /** The word for the names in error messages. */
     private readonly pluralNoun: "nodes" | "names",
   ) {
-    this.generators = subject.setting.symmetry.flatMap((group) => this.renamings.generators(group));
-    this.renamingsByGroup = subject.setting.symmetry.map((group) => this.renamings.all(group));
+    this.generators = subject.setting.symmetry.flatMap((group) => this.#renamings.generators(group));
+    this.#renamingsByGroup = subject.setting.symmetry.map((group) => this.#renamings.all(group));
   }
 
   /** @throws RangeError if a property or `within` gives a different result once the names are permuted */
-  private requireSymmetric(): void {
+  #requireSymmetric(): void {
     const { states, properties, within } = this.subject;
     const predicates = properties.map((property) => ({ name: property.name, holds: () => property.judge() === true }));
     if (within) predicates.push({ name: "within", holds: within });
     const row = Array.from({ length: states.width }, (_, column) => states.get(column));
     const originalResults = predicates.map((predicate) => predicate.holds());
     const rename = (one: readonly number[], renaming: Renaming): readonly number[] => {
-      this.write(one);
+      this.#write(one);
       return this.names.renamedRow(renaming);
     };
-    const images = imagesOf(row, this.renamingsByGroup, rename, String);
+    const images = imagesOf(row, this.#renamingsByGroup, rename, String);
     for (const image of images) {
-      this.write(image);
+      this.#write(image);
       const asymmetricPredicate = predicates.find((predicate, index) => predicate.holds() !== originalResults[index]);
-      this.write(row);
+      this.#write(row);
       if (!asymmetricPredicate) continue;
       throw new RangeError(
         `symmetry says that ${this.pluralNoun} are interchangeable, but "${asymmetricPredicate.name}" tells them apart: leave symmetry ` +
@@ -129,20 +129,20 @@ export class Canonicaliser {
     const names: string[] = [];
     for (const group of this.subject.setting.symmetry) {
       names.push(...group);
-      for (const block of this.groupByWeight(group)) {
-        const orders = distinctOrders(this.splitIntoTwins(block));
+      for (const block of this.#groupByWeight(group)) {
+        const orders = distinctOrders(this.#splitIntoTwins(block));
         arrangements = arrangements.flatMap((start) => orders.map((order) => [...start, ...order]));
       }
     }
-    this.write(this.smallestRow(arrangements, names));
+    this.#write(this.#smallestRow(arrangements, names));
     const state = this.subject.states.add();
-    if (state <= this.newestState) return;
-    this.newestState = state;
-    this.requireSymmetric();
+    if (state <= this.#newestState) return;
+    this.#newestState = state;
+    this.#requireSymmetric();
   }
 
   /** The group's names in the order of their weights; names of equal weight are one block. */
-  private groupByWeight(group: readonly string[]): readonly (readonly string[])[] {
+  #groupByWeight(group: readonly string[]): readonly (readonly string[])[] {
     const weightedNames = group.map((name) => ({ name, weight: this.names.weight(name) }));
     weightedNames.sort((a, b) => a.weight - b.weight);
     const blocks: string[][] = [];
@@ -154,32 +154,32 @@ export class Canonicaliser {
   }
 
   /** Splits a block into classes of names whose exchange leaves the row as it is. */
-  private splitIntoTwins(block: readonly string[]): readonly (readonly string[])[] {
+  #splitIntoTwins(block: readonly string[]): readonly (readonly string[])[] {
     const classes: string[][] = [];
     for (const name of block) {
-      const twin = classes.find(([first]) => this.areTwins(first!, name));
+      const twin = classes.find(([first]) => this.#areTwins(first!, name));
       if (twin) twin.push(name);
       else classes.push([name]);
     }
     return classes;
   }
 
-  private areTwins(name: string, other: string): boolean {
-    const row = this.names.renamedRow(this.renamings.of([name, other], [other, name]));
+  #areTwins(name: string, other: string): boolean {
+    const row = this.names.renamedRow(this.#renamings.of([name, other], [other, name]));
     return row.every((entry, column) => entry === this.subject.states.get(column));
   }
 
-  private smallestRow(arrangements: readonly (readonly string[])[], names: readonly string[]): readonly number[] {
+  #smallestRow(arrangements: readonly (readonly string[])[], names: readonly string[]): readonly number[] {
     let smallest: readonly number[] | undefined;
     for (const arrangement of arrangements) {
-      const row = this.names.renamedRow(this.renamings.of(arrangement, names));
+      const row = this.names.renamedRow(this.#renamings.of(arrangement, names));
       if (!smallest || comesBefore(row, smallest)) smallest = row;
     }
     return smallest!;
   }
 
   /** Makes `row` the current row. */
-  private write(row: readonly number[]): void {
+  #write(row: readonly number[]): void {
     row.forEach((entry, column) => this.subject.states.set(column, entry));
   }
 }

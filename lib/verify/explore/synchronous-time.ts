@@ -33,11 +33,11 @@ export class SynchronousTime {
   hasMerged = false;
   /** Whether some state has allowed time to pass. */
   hasPassed = false;
-  private hasTies = false;
+  #hasTies = false;
   /** Interns the timers of all nodes together, as a chain of pairs. The results below are cached by that key. */
-  private readonly keys = new Pairs();
-  private readonly firingsByKey = new Map<number, readonly Firing[]>();
-  private readonly normalFormByKey = new Map<number, TimerSets>();
+  readonly #keys = new Pairs();
+  readonly #firingsByKey = new Map<number, readonly Firing[]>();
+  readonly #normalFormByKey = new Map<number, TimerSets>();
 
   constructor(private readonly rows: Pick<ProtocolRows, "setting" | "states" | "nodes" | "catalogue">) {
     this.passesFreely = rows.setting.network === "persistent";
@@ -46,51 +46,51 @@ export class SynchronousTime {
   /** The timers that can fire next in the current state. */
   firings(): readonly Firing[] {
     this.hasPassed = true;
-    const key = this.currentKey();
-    const cached = this.firingsByKey.get(key);
+    const key = this.#currentKey();
+    const cached = this.#firingsByKey.get(key);
     if (cached) return cached;
-    const timers = this.currentTimers();
-    const zone = this.zoneOf(timers);
+    const timers = this.#currentTimers();
+    const zone = this.#zoneOf(timers);
     const firings = timers.flatMap(({ node, name }, index) => {
       if (!mayFireFirst(zone, index)) return [];
       if (timers.length > 1 && !firesAtOneMoment(zone, index)) this.hasMerged = true;
-      return { node, timer: name, timerSets: this.timerSetsOf(timers, atFiring(zone, index)) };
+      return { node, timer: name, timerSets: this.#timerSetsOf(timers, atFiring(zone, index)) };
     });
-    this.firingsByKey.set(key, firings);
+    this.#firingsByKey.set(key, firings);
     return firings;
   }
 
   /** Ends a step: removes the ties to timers that it has set or removed, and lets time pass if it may do so freely. */
   finishStep(): void {
-    if (!this.hasTies && !this.passesFreely) return;
-    const key = this.currentKey();
-    let timerSets = this.normalFormByKey.get(key);
+    if (!this.#hasTies && !this.passesFreely) return;
+    const key = this.#currentKey();
+    let timerSets = this.#normalFormByKey.get(key);
     if (!timerSets) {
-      const timers = this.currentTimers();
-      const zone = this.zoneOf(timers);
+      const timers = this.#currentTimers();
+      const zone = this.#zoneOf(timers);
       if (this.passesFreely && timers.length > 1) this.hasMerged = true;
-      timerSets = this.timerSetsOf(timers, this.passesFreely ? afterAnyWait(zone) : zone);
-      this.normalFormByKey.set(key, timerSets);
+      timerSets = this.#timerSetsOf(timers, this.passesFreely ? afterAnyWait(zone) : zone);
+      this.#normalFormByKey.set(key, timerSets);
     }
     const { nodes, states } = this.rows;
     for (let node = 0; node < nodes.length; node++)
       states.set(node, nodes[node]!.cells.withTimers(states.get(node), timerSets[node]!));
   }
 
-  private currentKey(): number {
+  #currentKey(): number {
     const { nodes, states } = this.rows;
     let key = -1;
     for (let node = 0; node < nodes.length; node++)
-      key = this.keys.intern(key, nodes[node]!.cells.timerSet(states.get(node)));
+      key = this.#keys.intern(key, nodes[node]!.cells.timerSet(states.get(node)));
     return key;
   }
 
-  private currentTimers(): readonly NodeTimer[] {
+  #currentTimers(): readonly NodeTimer[] {
     const { nodes, states } = this.rows;
     return nodes.flatMap(({ cells }, node) => cells.timers(states.get(node)).map((timer) => ({ node, ...timer })));
   }
 
-  private zoneOf(timers: readonly NodeTimer[]): Zone {
+  #zoneOf(timers: readonly NodeTimer[]): Zone {
     const names = this.rows.setting.nodes;
     const lagOf = (a: NodeTimer, b: NodeTimer): number => {
       if (a === b) return 0;
@@ -105,7 +105,7 @@ export class SynchronousTime {
   }
 
   /** The inverse of `zoneOf`. Ties use the nodes' names, so that symmetry reduction renames them like all other data. */
-  private timerSetsOf(timers: readonly NodeTimer[], zone: Zone): TimerSets {
+  #timerSetsOf(timers: readonly NodeTimer[], zone: Zone): TimerSets {
     const names = this.rows.setting.nodes;
     const records = names.map((): { [timer: string]: Data } => ({}));
     for (const [a, timer] of timers.entries()) {
@@ -115,7 +115,7 @@ export class SynchronousTime {
         if (isTied(zone, a, b)) ties[owner] = { ...ownField(ties, owner), [other.name]: zone.lagMs[a]![b]! };
       }
       const hasTies = timers.some((_, b) => isTied(zone, a, b) || isTied(zone, b, a));
-      this.hasTies ||= hasTies;
+      this.#hasTies ||= hasTies;
       const range = [zone.minMs[a]!, zone.maxMs[a]!];
       records[timer.node]![timer.name] = hasTies ? [...range, ties] : range;
     }

@@ -30,7 +30,7 @@ export class Pairs {
   /** The pair's id, which is new if the pair has not been seen before. */
   intern(left: number, right: number): number {
     const idOrSlot = this.find(left, right);
-    return idOrSlot < 0 ? this.add(left, right, ~idOrSlot) : idOrSlot;
+    return idOrSlot < 0 ? this.#add(left, right, ~idOrSlot) : idOrSlot;
   }
 
   /** The pair's id or, if the pair is absent, the bitwise complement (negative) of the slot that it would take. */
@@ -54,7 +54,7 @@ export class Pairs {
     return this.pairs[2 * id + 1]!;
   }
 
-  private add(left: number, right: number, slot: number): number {
+  #add(left: number, right: number, slot: number): number {
     const id = this.size;
     if (2 * id === this.pairs.length) this.pairs = copyWithCapacity(this.pairs, 2 * this.pairs.length);
     this.pairs[2 * id] = left;
@@ -62,11 +62,11 @@ export class Pairs {
     this.slots[slot] = (hashPair(left, right) & ~this.mask) | (id + 1);
     this.size = id + 1;
     // The table stays at most half full, so that a look-up rarely needs a second probe.
-    if (2 * this.size > this.mask) this.rehash();
+    if (2 * this.size > this.mask) this.#rehash();
     return id;
   }
 
-  private rehash(): void {
+  #rehash(): void {
     const mask = 2 * this.mask + 1;
     const slots = new Int32Array(mask + 1);
     const { pairs, size } = this;
@@ -83,53 +83,53 @@ export class Pairs {
 
 /** A map from pairs of integers to integers. */
 export class PairMap {
-  private readonly keys = new Pairs();
-  private readonly values = new Integers();
+  readonly #keys = new Pairs();
+  readonly #values = new Integers();
 
   /** The pair's value, or −1. */
   get(left: number, right: number): number {
-    const key = this.keys.find(left, right);
-    return key < 0 ? -1 : this.values.at(key);
+    const key = this.#keys.find(left, right);
+    return key < 0 ? -1 : this.#values.at(key);
   }
 
   /** Stores `value` for a pair that has none yet. */
   set(left: number, right: number, value: number): void {
-    this.values.put(this.keys.intern(left, right), value);
+    this.#values.put(this.#keys.intern(left, right), value);
   }
 }
 
 /** A growing list of 32-bit integers. */
 export class Integers {
   size = 0;
-  private items: Int32Array;
+  #items: Int32Array;
 
   constructor(capacity = initialCapacity) {
-    this.items = new Int32Array(capacity);
+    this.#items = new Int32Array(capacity);
   }
 
   /** The integer at `index`, which must be below `size`. */
   at(index: number): number {
-    return this.items[index]!;
+    return this.#items[index]!;
   }
 
   push(item: number): void {
-    if (this.size === this.items.length) this.items = copyWithCapacity(this.items, 2 * this.size);
-    this.items[this.size++] = item;
+    if (this.size === this.#items.length) this.#items = copyWithCapacity(this.#items, 2 * this.size);
+    this.#items[this.size++] = item;
   }
 
   /** Sets the item at `index`, padding with `filler` if the list must grow. */
   put(index: number, item: number, filler = 0): void {
     while (this.size <= index) this.push(filler);
-    this.items[index] = item;
+    this.#items[index] = item;
   }
 
   pop(): number {
-    return this.items[--this.size]!;
+    return this.#items[--this.size]!;
   }
 
   /** The backing array, for fast loops. Valid until the next `push`. */
   get raw(): Int32Array {
-    return this.items;
+    return this.#items;
   }
 }
 
@@ -142,21 +142,21 @@ function copyWithCapacity(items: Int32Array, capacity: number): Int32Array {
 /** Interns sequences of integers. The empty sequence has id 0. */
 export class Sequences {
   /** Each sequence as a pair: the id of the sequence without its last item, and that item. */
-  private readonly chains = new Pairs();
+  readonly #chains = new Pairs();
   /** The items of each sequence, by id. */
-  private readonly lists: (readonly number[])[] = [[]];
+  readonly #lists: (readonly number[])[] = [[]];
 
   intern(items: readonly number[]): number {
     let chain = 0;
-    for (const item of items) chain = this.chains.intern(chain, item) + 1;
-    for (let nextId = this.lists.length; nextId <= chain; nextId++) {
-      const prefix = this.lists[this.chains.left(nextId - 1)]!;
-      this.lists.push([...prefix, this.chains.right(nextId - 1)]);
+    for (const item of items) chain = this.#chains.intern(chain, item) + 1;
+    for (let nextId = this.#lists.length; nextId <= chain; nextId++) {
+      const prefix = this.#lists[this.#chains.left(nextId - 1)]!;
+      this.#lists.push([...prefix, this.#chains.right(nextId - 1)]);
     }
     return chain;
   }
 
   items(id: number): readonly number[] {
-    return this.lists[id]!;
+    return this.#lists[id]!;
   }
 }

@@ -20,36 +20,36 @@ export class TraceBuilder {
   /** The deliveries that had no effect and changed no state. */
   readonly ignored: DeliverEvent[] = [];
   /** The interned id of each node's state before the step being added. */
-  private statesBefore: readonly number[] = [];
+  #statesBefore: readonly number[] = [];
   /** For each node and interned message, the trace ids of the copies in flight to that node, oldest first. */
-  private readonly inFlight: Map<number, number[]>[];
+  readonly #inFlight: Map<number, number[]>[];
   /** On a persistent network, the trace ids of the messages delivered so far. A further delivery is a duplicate. */
-  private readonly deliveredIds = new Set<number>();
+  readonly #deliveredIds = new Set<number>();
   /** The sent messages by id, with their fields in the order in which the sender wrote them. */
-  private readonly sentMessages = new Map<number, Data>();
+  readonly #sentMessages = new Map<number, Data>();
   /** For each node, the trace ids of the operations that it has invoked and not completed. */
-  private readonly openOperations: number[][];
-  private lastMessageId = 0;
-  private lastOperationId = 0;
+  readonly #openOperations: number[][];
+  #lastMessageId = 0;
+  #lastOperationId = 0;
 
   /** @param subject the explored system: options (`setting`), interned data (`catalogue`), local states (`cells`) */
   constructor(private readonly subject: ProtocolRows) {
-    this.inFlight = subject.nodes.map(() => new Map<number, number[]>());
-    this.openOperations = subject.nodes.map(() => []);
+    this.#inFlight = subject.nodes.map(() => new Map<number, number[]>());
+    this.#openOperations = subject.nodes.map(() => []);
   }
 
-  private nameOf(node: number): NodeId {
+  #nameOf(node: number): NodeId {
     return this.subject.setting.nodes[node]!;
   }
 
   /** Adds the events of one action. */
   add({ node, action }: NodeAction, stepNumber: number): void {
-    const name = this.nameOf(node);
+    const name = this.#nameOf(node);
     switch (action.kind) {
       case "restart": {
-        const saved = this.savedData.get(node) ?? null;
+        const saved = this.#savedData.get(node) ?? null;
         this.events.push({ kind: "start", node: name, at: stepNumber, saved, ...outcomeFields(action.outcome) });
-        return this.addOutcome(node, action.outcome, stepNumber);
+        return this.#addOutcome(node, action.outcome, stepNumber);
       }
       case "timer":
         this.events.push({
@@ -59,28 +59,28 @@ export class TraceBuilder {
           timer: action.timer,
           ...outcomeFields(action.outcome),
         });
-        return this.addOutcome(node, action.outcome, stepNumber);
+        return this.#addOutcome(node, action.outcome, stepNumber);
       case "deliver":
-        return this.deliver(node, action.message, action.stays, action.outcome, stepNumber);
+        return this.#deliver(node, action.message, action.stays, action.outcome, stepNumber);
       case "crash":
-        return this.crash(node, action.savedLost, stepNumber);
+        return this.#crash(node, action.savedLost, stepNumber);
       case "drop":
       case "down":
-        return this.lose(node, action.message, action.kind, stepNumber);
+        return this.#lose(node, action.message, action.kind, stepNumber);
     }
   }
 
   /** Each node's saved data, as of the steps added so far. */
-  private readonly savedData = new Map<number, Data>();
+  readonly #savedData = new Map<number, Data>();
 
-  private deliver(node: number, message: number, isDuplicated: boolean, outcome: Outcome, at: number): void {
+  #deliver(node: number, message: number, isDuplicated: boolean, outcome: Outcome, at: number): void {
     const { from, to } = this.subject.catalogue.envelope(message, node);
     const persistent = this.subject.setting.network === "persistent";
-    const ids = this.inFlightIds(node, message);
+    const ids = this.#inFlightIds(node, message);
     const id = ids[0]!;
-    const contents = this.sentMessages.get(id)!;
-    if (isDuplicated || this.deliveredIds.has(id)) this.events.push({ kind: "duplicate", at, id, from, to });
-    if (persistent) this.deliveredIds.add(id);
+    const contents = this.#sentMessages.get(id)!;
+    if (isDuplicated || this.#deliveredIds.has(id)) this.events.push({ kind: "duplicate", at, id, from, to });
+    if (persistent) this.#deliveredIds.add(id);
     else if (!isDuplicated) ids.shift();
     const event: DeliverEvent = {
       kind: "deliver",
@@ -92,63 +92,63 @@ export class TraceBuilder {
       ...outcomeFields(outcome),
     };
     this.events.push(event);
-    if (outcome.effects.length === 0 && outcome.state === this.statesBefore[node]) this.ignored.push(event);
-    this.addOutcome(node, outcome, at);
+    if (outcome.effects.length === 0 && outcome.state === this.#statesBefore[node]) this.ignored.push(event);
+    this.#addOutcome(node, outcome, at);
   }
 
-  private crash(node: number, savedLost: boolean, at: number): void {
-    const name = this.nameOf(node);
+  #crash(node: number, savedLost: boolean, at: number): void {
+    const name = this.#nameOf(node);
     this.events.push({ kind: "crash", node: name, at });
     if (!savedLost) return;
-    this.savedData.delete(node);
+    this.#savedData.delete(node);
     this.events.push({ kind: "condition", node: name, at, what: "loses its saved data" });
   }
 
-  private lose(node: number, message: number, why: "drop" | "down", at: number): void {
+  #lose(node: number, message: number, why: "drop" | "down", at: number): void {
     const { from, to } = this.subject.catalogue.envelope(message, node);
-    const id = this.inFlightIds(node, message).shift()!;
-    const contents = this.sentMessages.get(id)!;
+    const id = this.#inFlightIds(node, message).shift()!;
+    const contents = this.#sentMessages.get(id)!;
     this.events.push({ kind: "lose", at, id, from, to, message: contents, why: why === "drop" ? "loss" : "down" });
   }
 
-  private inFlightIds(node: number, message: number): number[] {
-    const idsByMessage = this.inFlight[node]!;
+  #inFlightIds(node: number, message: number): number[] {
+    const idsByMessage = this.#inFlight[node]!;
     if (!idsByMessage.has(message)) idsByMessage.set(message, []);
     return idsByMessage.get(message)!;
   }
 
   /** Records a handler's effects, and the crash that interrupted them, if any. */
-  private addOutcome(node: number, { effects, effectsKept, savedLost = false }: Outcome, at: number): void {
-    for (const effect of effects.slice(0, effectsKept)) this.addEffect(node, effect, at);
-    if (effectsKept !== undefined) this.crash(node, savedLost, at);
+  #addOutcome(node: number, { effects, effectsKept, savedLost = false }: Outcome, at: number): void {
+    for (const effect of effects.slice(0, effectsKept)) this.#addEffect(node, effect, at);
+    if (effectsKept !== undefined) this.#crash(node, savedLost, at);
   }
 
   /** Adds an effect's event to the trace. Setting or cancelling a timer has no event. */
-  private addEffect(node: number, effect: Effect, at: number): void {
-    const name = this.nameOf(node);
+  #addEffect(node: number, effect: Effect, at: number): void {
+    const name = this.#nameOf(node);
     switch (effect.kind) {
       case "send": {
-        const id = ++this.lastMessageId;
-        this.sentMessages.set(id, effect.message);
+        const id = ++this.#lastMessageId;
+        this.#sentMessages.set(id, effect.message);
         const to = this.subject.setting.nodes.indexOf(effect.to);
         const message = this.subject.catalogue.message(node, this.subject.catalogue.values.intern(effect.message));
         this.events.push({ kind: "send", node: name, at, id, to: effect.to, message: effect.message });
-        const ids = this.inFlightIds(to, message);
+        const ids = this.#inFlightIds(to, message);
         if (this.subject.setting.network !== "persistent" || ids.length === 0) ids.push(id);
         break;
       }
       case "save":
-        this.savedData.set(node, effect.saved);
+        this.#savedData.set(node, effect.saved);
         this.events.push({ kind: "save", node: name, at, saved: effect.saved });
         break;
       case "invoke": {
-        const op = ++this.lastOperationId;
-        this.openOperations[node]!.push(op);
+        const op = ++this.#lastOperationId;
+        this.#openOperations[node]!.push(op);
         this.events.push({ kind: "invoke", node: name, at, op, operation: effect.operation });
         break;
       }
       case "complete": {
-        const op = this.openOperations[node]!.pop()!;
+        const op = this.#openOperations[node]!.pop()!;
         this.events.push({ kind: "complete", node: name, at, op, result: effect.result });
         break;
       }
@@ -160,15 +160,15 @@ export class TraceBuilder {
   /** Called after each step. Records as lost the messages that were removed because their receiver is down for good. */
   reconcile(at: number): void {
     const { catalogue, nodes, states } = this.subject;
-    this.statesBefore = nodes.map(({ cells }, node) => cells.partsOf(states.get(node)).state);
+    this.#statesBefore = nodes.map(({ cells }, node) => cells.partsOf(states.get(node)).state);
     if (catalogue.setting.network === "persistent") return;
-    for (const [node, idsByMessage] of this.inFlight.entries()) {
+    for (const [node, idsByMessage] of this.#inFlight.entries()) {
       const inbox = catalogue.inboxes.contents(nodes[node]!.cells.inbox(states.get(node)));
       for (const [message, ids] of idsByMessage) {
         const { from, to } = catalogue.envelope(message, node);
         const remainingCopies = inbox.filter((other) => other === message).length;
         for (const id of ids.splice(0, ids.length - remainingCopies)) {
-          this.events.push({ kind: "lose", at, id, from, to, message: this.sentMessages.get(id)!, why: "down" });
+          this.events.push({ kind: "lose", at, id, from, to, message: this.#sentMessages.get(id)!, why: "down" });
         }
       }
     }
@@ -182,7 +182,7 @@ export class TraceBuilder {
       nodes.indexOf(error.input.from),
       this.subject.catalogue.values.intern(error.input.message),
     );
-    return this.inFlightIds(nodes.indexOf(error.node), message)[0] ?? 0;
+    return this.#inFlightIds(nodes.indexOf(error.node), message)[0] ?? 0;
   }
 }
 

@@ -31,22 +31,22 @@ interface Shape {
 /** A node in the trie of all field orders seen so far. */
 class ShapeNode {
   shape: Shape | undefined;
-  private readonly children = new Map<string, ShapeNode>();
+  readonly #children = new Map<string, ShapeNode>();
   /** The last look-up in `children`, cached together with `latestChild`. */
-  private latestField: string | undefined;
-  private latestChild: ShapeNode | undefined;
+  #latestField: string | undefined;
+  #latestChild: ShapeNode | undefined;
 
   constructor(readonly fields: readonly string[]) {}
 
   child(field: string): ShapeNode {
-    if (field === this.latestField) return this.latestChild!;
-    let child = this.children.get(field);
+    if (field === this.#latestField) return this.#latestChild!;
+    let child = this.#children.get(field);
     if (!child) {
       child = new ShapeNode([...this.fields, field]);
-      this.children.set(field, child);
+      this.#children.set(field, child);
     }
-    this.latestField = field;
-    this.latestChild = child;
+    this.#latestField = field;
+    this.#latestChild = child;
     return child;
   }
 }
@@ -60,35 +60,35 @@ export interface Renaming {
 
 export class Values {
   /** The value of each id; undefined for a set that is rebuilt from its chain on demand. */
-  private readonly valuesById: (Data | undefined)[] = [];
+  readonly #valuesById: (Data | undefined)[] = [];
   /** The id of each primitive value. */
-  private readonly primitives = new Map<string | number | boolean | null, number>();
+  readonly #primitives = new Map<string | number | boolean | null, number>();
   /** The links of all chains. A chain's first link identifies the kind of container. */
-  private readonly chains = new Pairs();
+  readonly #chains = new Pairs();
   /** A container's id, indexed by the last link of its chain; −1 if no container ends there. */
-  private readonly idByChain = new Integers();
+  readonly #idByChain = new Integers();
   /** The first link of an object's chain, by the JSON text of its sorted field names. */
-  private readonly shapeStarts = new Map<string, number>();
+  readonly #shapeStarts = new Map<string, number>();
   /** The root of the trie of field orders. */
-  private readonly shapes = new ShapeNode([]);
+  readonly #shapes = new ShapeNode([]);
   /** The ids of the items of the containers that are being interned. */
-  private readonly stack = new Integers();
-  private setCount = 0;
+  readonly #stack = new Integers();
+  #setCount = 0;
   /** By id, the last link of each set that is not stored as an object. */
-  private readonly chainOfSet = new Integers();
-  private readonly setCache = new Map<number, Data>();
+  readonly #chainOfSet = new Integers();
+  readonly #setCache = new Map<number, Data>();
   /** The results of `renamed`, by value id and renaming id. */
-  private readonly renamings = new PairMap();
+  readonly #renamings = new PairMap();
 
   /** How many distinct values there are. */
   get size(): number {
-    return this.valuesById.length;
+    return this.#valuesById.length;
   }
 
   /** The frozen value with this id. */
   value(id: number): Data {
-    const storedValue = this.valuesById[id];
-    return storedValue === undefined ? this.setOf(id) : storedValue;
+    const storedValue = this.#valuesById[id];
+    return storedValue === undefined ? this.#setOf(id) : storedValue;
   }
 
   /**
@@ -97,78 +97,78 @@ export class Values {
    * @throws PlainDataError where the value holds something that is not plain data
    */
   intern(value: unknown, path = "value"): number {
-    const stackSize = this.stack.size;
+    const stackSize = this.#stack.size;
     try {
-      return this.internValue(value, 0);
+      return this.#internValue(value, 0);
     } catch (error) {
-      this.stack.size = stackSize;
+      this.#stack.size = stackSize;
       if (error === notPlainError) canonical(value, path);
       throw error;
     }
   }
 
-  private internValue(value: unknown, depth: number): number {
+  #internValue(value: unknown, depth: number): number {
     switch (typeof value) {
       case "object":
-        if (value === null) return this.internPrimitive(null);
+        if (value === null) return this.#internPrimitive(null);
         if (depth > 200) throw notPlainError;
         return Array.isArray(value)
-          ? this.internArray(value, depth)
-          : this.internObject(value as Record<string, unknown>, depth);
+          ? this.#internArray(value, depth)
+          : this.#internObject(value as Record<string, unknown>, depth);
       case "number":
         if (!Number.isFinite(value)) throw notPlainError;
-        return this.internPrimitive(value === 0 ? 0 : value);
+        return this.#internPrimitive(value === 0 ? 0 : value);
       case "string":
       case "boolean":
-        return this.internPrimitive(value);
+        return this.#internPrimitive(value);
       default:
         throw notPlainError;
     }
   }
 
-  private internPrimitive(value: string | number | boolean | null): number {
-    const id = this.primitives.get(value);
+  #internPrimitive(value: string | number | boolean | null): number {
+    const id = this.#primitives.get(value);
     if (id !== undefined) return id;
-    this.primitives.set(value, this.valuesById.length);
-    return this.valuesById.push(value) - 1;
+    this.#primitives.set(value, this.#valuesById.length);
+    return this.#valuesById.push(value) - 1;
   }
 
-  private internArray(value: readonly unknown[], depth: number): number {
-    const base = this.stack.size;
-    for (let index = 0; index < value.length; index++) this.stack.push(this.internValue(value[index], depth + 1));
-    let chain = this.chains.intern(-1, 0);
-    for (let position = base; position < this.stack.size; position++)
-      chain = this.chains.intern(chain, this.stack.at(position));
-    const id = this.idOfChain(chain);
-    const result = id >= 0 ? id : this.create(chain, this.valuesFrom(base));
-    this.stack.size = base;
+  #internArray(value: readonly unknown[], depth: number): number {
+    const base = this.#stack.size;
+    for (let index = 0; index < value.length; index++) this.#stack.push(this.#internValue(value[index], depth + 1));
+    let chain = this.#chains.intern(-1, 0);
+    for (let position = base; position < this.#stack.size; position++)
+      chain = this.#chains.intern(chain, this.#stack.at(position));
+    const id = this.#idOfChain(chain);
+    const result = id >= 0 ? id : this.#create(chain, this.#valuesFrom(base));
+    this.#stack.size = base;
     return result;
   }
 
-  private internObject(value: Record<string, unknown>, depth: number): number {
+  #internObject(value: Record<string, unknown>, depth: number): number {
     requirePlain(value);
-    if (isSet(value)) return this.internSet(value);
-    const base = this.stack.size;
-    let node = this.shapes;
+    if (isSet(value)) return this.#internSet(value);
+    const base = this.#stack.size;
+    let node = this.#shapes;
     for (const field in value) {
       node = node.child(field);
-      this.stack.push(this.internValue(value[field], depth + 1));
+      this.#stack.push(this.#internValue(value[field], depth + 1));
     }
-    const shape = node.shape ?? this.createShape(node);
+    const shape = node.shape ?? this.#createShape(node);
     let chain = shape.start;
     const { insertionIndices } = shape;
     for (let index = 0; index < insertionIndices.length; index++) {
-      chain = this.chains.intern(chain, this.stack.at(base + insertionIndices[index]!));
+      chain = this.#chains.intern(chain, this.#stack.at(base + insertionIndices[index]!));
     }
-    let id = this.idOfChain(chain);
+    let id = this.#idOfChain(chain);
     if (id < 0) {
       if (Object.hasOwn(value, "__proto__")) throw notPlainError;
-      const items = this.valuesFrom(base);
+      const items = this.#valuesFrom(base);
       const copy: { [field: string]: Data } = {};
       shape.sortedFields.forEach((field, index) => (copy[field] = items[insertionIndices[index]!]!));
-      id = this.create(chain, copy);
+      id = this.#create(chain, copy);
     }
-    this.stack.size = base;
+    this.#stack.size = base;
     return id;
   }
 
@@ -176,80 +176,80 @@ export class Values {
    * Interns a set. Its chain lists its members in the order in which they were first interned, so adding a member
    * usually adds just one link, and sets need no `Shape`.
    */
-  private internSet(value: Record<string, unknown>): number {
-    const base = this.stack.size;
-    for (const name in value) this.stack.push(this.internPrimitive(name));
-    this.stack.raw.subarray(base, this.stack.size).sort();
-    let chain = this.chains.intern(setTag, 0);
-    for (let position = base; position < this.stack.size; position++)
-      chain = this.chains.intern(chain, this.stack.at(position));
-    this.stack.size = base;
-    const id = this.idOfChain(chain);
+  #internSet(value: Record<string, unknown>): number {
+    const base = this.#stack.size;
+    for (const name in value) this.#stack.push(this.#internPrimitive(name));
+    this.#stack.raw.subarray(base, this.#stack.size).sort();
+    let chain = this.#chains.intern(setTag, 0);
+    for (let position = base; position < this.#stack.size; position++)
+      chain = this.#chains.intern(chain, this.#stack.at(position));
+    this.#stack.size = base;
+    const id = this.#idOfChain(chain);
     if (id >= 0) return id;
     if (Object.hasOwn(value, "__proto__")) throw notPlainError;
-    if (this.setCount++ < maxStoredSets) return this.create(chain, this.buildSet(chain));
-    this.valuesById.push(undefined);
-    this.idByChain.put(chain, this.valuesById.length - 1, -1);
-    this.chainOfSet.put(this.valuesById.length - 1, chain);
-    return this.valuesById.length - 1;
+    if (this.#setCount++ < maxStoredSets) return this.#create(chain, this.#buildSet(chain));
+    this.#valuesById.push(undefined);
+    this.#idByChain.put(chain, this.#valuesById.length - 1, -1);
+    this.#chainOfSet.put(this.#valuesById.length - 1, chain);
+    return this.#valuesById.length - 1;
   }
 
   /** The set of a chain, with its names sorted. */
-  private buildSet(chain: number): Data {
+  #buildSet(chain: number): Data {
     const names: string[] = [];
-    for (let link = chain; this.chains.left(link) !== setTag; link = this.chains.left(link)) {
-      names.push(this.valuesById[this.chains.right(link)] as string);
+    for (let link = chain; this.#chains.left(link) !== setTag; link = this.#chains.left(link)) {
+      names.push(this.#valuesById[this.#chains.right(link)] as string);
     }
     const set: { [name: string]: true } = {};
     for (const name of names.toSorted()) set[name] = true;
     return Object.freeze(set);
   }
 
-  private setOf(id: number): Data {
-    const cached = this.setCache.get(id);
+  #setOf(id: number): Data {
+    const cached = this.#setCache.get(id);
     if (cached !== undefined) return cached;
-    if (this.setCache.size >= maxCachedSets) this.setCache.clear();
-    const set = this.buildSet(this.chainOfSet.at(id));
-    this.setCache.set(id, set);
+    if (this.#setCache.size >= maxCachedSets) this.#setCache.clear();
+    const set = this.#buildSet(this.#chainOfSet.at(id));
+    this.#setCache.set(id, set);
     return set;
   }
 
-  private createShape(node: ShapeNode): Shape {
+  #createShape(node: ShapeNode): Shape {
     const sortedFields = node.fields.toSorted();
     const name = JSON.stringify(sortedFields);
-    let start = this.shapeStarts.get(name);
+    let start = this.#shapeStarts.get(name);
     if (start === undefined) {
-      start = this.chains.intern(-2, this.shapeStarts.size);
-      this.shapeStarts.set(name, start);
+      start = this.#chains.intern(-2, this.#shapeStarts.size);
+      this.#shapeStarts.set(name, start);
     }
     node.shape = { start, sortedFields, insertionIndices: sortedFields.map((field) => node.fields.indexOf(field)) };
     return node.shape;
   }
 
-  private idOfChain(chain: number): number {
-    return chain < this.idByChain.size ? this.idByChain.at(chain) : -1;
+  #idOfChain(chain: number): number {
+    return chain < this.#idByChain.size ? this.#idByChain.at(chain) : -1;
   }
 
   /** The values whose ids are on the stack from the position `base` upwards. */
-  private valuesFrom(base: number): Data[] {
+  #valuesFrom(base: number): Data[] {
     const items: Data[] = [];
-    for (let position = base; position < this.stack.size; position++) items.push(this.value(this.stack.at(position)));
+    for (let position = base; position < this.#stack.size; position++) items.push(this.value(this.#stack.at(position)));
     return items;
   }
 
   /** Stores a new container whose chain ends in this link, and returns its id. */
-  private create(chain: number, value: Data): number {
-    const id = this.valuesById.push(Object.freeze(value)) - 1;
-    this.idByChain.put(chain, id, -1);
+  #create(chain: number, value: Data): number {
+    const id = this.#valuesById.push(Object.freeze(value)) - 1;
+    this.#idByChain.put(chain, id, -1);
     return id;
   }
 
   /** The id of the value after the renaming is applied to its strings and field names. Only whole strings match. */
   renamed(id: number, renaming: Renaming): number {
-    const cached = this.renamings.get(id, renaming.number);
+    const cached = this.#renamings.get(id, renaming.number);
     if (cached >= 0) return cached;
     const renamed = this.intern(renameIn(this.value(id), renaming.names));
-    this.renamings.set(id, renaming.number, renamed);
+    this.#renamings.set(id, renaming.number, renamed);
     return renamed;
   }
 }

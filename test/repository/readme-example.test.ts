@@ -13,3 +13,10 @@ test("the README's program prints the text below it", { timeout: 30_000 }, () =>
   const { code } = transformSync(program!, { loader: "ts", format: "cjs" });
   expect(execFileSync(process.execPath, ["-e", code], { cwd, encoding: "utf8" })).toBe(shown);
 });
+
+test("the README's table of the fallacies has the rows of chapter 02", () => {
+  const [readme, chapter] = ["README.md", "notebooks/02-eight-fallacies.ipynb"].map((path) =>
+    readFileSync(join(import.meta.dirname, "../..", path), "utf8").replaceAll(/[ |]+/g, " "),
+  );
+  expect(readme!.match(/\d\. .*✗.*✓.*/g)!.filter((row) => chapter!.includes(row.trim()))).toHaveLength(8);
+});

@@ -1,5 +1,6 @@
 /** The test suites, each a folder of test/, the quick tests among them, and a learner's answers. See docs/testing.md. */
 import { availableParallelism } from "node:os";
+import { join } from "node:path";
 import { defineConfig, type TestProjectConfiguration } from "vitest/config";
 import { parseCLI } from "vitest/node";
 import { answersAt, answersProject } from "./app/vitest/answers.ts";
@@ -97,6 +98,8 @@ function projectOf(
 }
 
 export default defineConfig({
+  // By default, a run in a chapter's folder makes a node_modules there, and npm then takes that folder for the project.
+  cacheDir: join(import.meta.dirname, "node_modules/.vite"),
   test: {
     tags,
     ...selection,

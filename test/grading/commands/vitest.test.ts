@@ -19,8 +19,9 @@ const run = (home: string, args: readonly string[], cwd = root) =>
   spawnSync(process.execPath, args, { cwd, env: environment(home), encoding: "utf8", maxBuffer: 2 ** 28 });
 
 /** Runs Vitest, and returns a function that gives an exercise's tests. */
-function tested(home: string, paths: readonly string[]) {
-  const { testResults } = JSON.parse(run(home, [vitest, "run", ...paths, "--reporter=json"]).stdout) as JsonTestResults;
+function tested(home: string, paths: readonly string[], cwd = root) {
+  const { stdout } = run(home, [join(root, vitest), "run", ...paths, "--reporter=json"], cwd);
+  const { testResults } = JSON.parse(stdout) as JsonTestResults;
   return (exercise: string) => testResults.find(({ name }) => name.endsWith(fileOf(exercise)))!.assertionResults;
 }
 
@@ -78,6 +79,12 @@ test("a stub fails if its file is named, and is otherwise a to-do", () => {
   const testsOf = tested(handedIn({}), ["exercises/13-paxos", fileOf("13-paxos/learner")]);
   expect(new Set(testsOf("13-paxos/learner").map(({ status }) => status))).toEqual(new Set(["failed"]));
   expect(new Set(testsOf("13-paxos/acceptor").map(({ status }) => status))).toEqual(new Set(["todo"]));
+});
+
+test("a run in a chapter's folder leaves nothing there", () => {
+  const folder = join(root, "exercises/13-paxos");
+  expect(tested(handedIn({}), ["lear"], folder)("13-paxos/learner")[0]!.status).toBe("todo");
+  expect(readdirSync(folder)).not.toContain("node_modules");
 });
 
 test("a list of the tests judges nothing", () => {

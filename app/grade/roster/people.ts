@@ -234,6 +234,8 @@ export function createPersonFinder(people: readonly Person[]): PersonFinder {
     find(submissionName) {
       const learner = submissionName.replace(/ \(\d+\)$/, "");
       const fullId = normaliseId(learner);
+      // An empty part, as in `ada+`, would equal the name of a learner who is listed without one.
+      if (fullId === "") return [];
       // Platforms append their id to the name: `Ada Lovelace_12345`.
       const [, namePart = learner, idPart = ""] = /^(.+?)_([^_]+(?:@.+)?)$/.exec(learner) ?? [];
       const suffix = normaliseId(idPart);

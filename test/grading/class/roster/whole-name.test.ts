@@ -53,6 +53,11 @@ test("a login that most names share is a word for the work", () => {
   expect(outcome("ds_1_ehorn", "ds_1_nroth", "ds_1_smartin", "x")).toEqual({ owners: ["Eva Horn"], isWarned: false });
 });
 
+test("a separator at the end makes no partner of a learner without a name", () => {
+  const partly = readRoster(Buffer.from("name,login\nEva Horn,ehorn\n,x9001\n"));
+  expect(outcomeOf(applyTeacherInputs, partly, "ehorn+", []).owners).toEqual(["Eva Horn"]);
+});
+
 test("a stranger whose surname is a login gets a warning", () => {
   const alone = readRoster(Buffer.from("name,login\nMartin Vogel,martin\n"));
   expect(outcomeOf(applyTeacherInputs, alone, "Lab1_Paula_Martin", []).isWarned).toBe(true);

@@ -70,16 +70,18 @@ export async function isLearnersWork(candidate: Candidate, root: string, cache: 
 
 /** The code by which a candidate is ranked. For a notebook, that of its tagged cells, if they have been edited. */
 async function programOf(
-  { id, source, fallbacks: [tagged, asRun] = [], hasLostTag = false }: Candidate,
+  { id, source, fallbacks = [], hasLostTag = false }: Candidate,
   stubProgram: string,
 ): Promise<{ readonly program: string; readonly isOutsideTag: boolean }> {
+  const [tagged] = fallbacks;
+  const asRun = fallbacks.find(({ hasCalls }) => hasCalls);
   const isReleasedStub = isUntouched(id, Buffer.from(source).toString());
   const program = isReleasedStub ? stubProgram : await normaliseSource(source);
   const taggedProgram = tagged === undefined ? program : await normaliseSource(Buffer.from(tagged.source));
   if (taggedProgram !== "" && taggedProgram !== stubProgram)
     return { program: taggedProgram, isOutsideTag: hasLostTag };
   // The learner may have left the stub's definitions as they are, and added a call that fills them.
-  if (program === stubProgram && asRun?.hasCalls === true)
+  if (program === stubProgram && asRun !== undefined)
     return { program: await normaliseSource(Buffer.from(asRun.source)), isOutsideTag: true };
   return { program, isOutsideTag: program !== taggedProgram };
 }

@@ -1,7 +1,10 @@
 /** An answer in a notebook is judged as the notebook runs: with what other cells declare, and as it stands last. */
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { bundleAnswer } from "../../../../lib/grade/compiler/bundle";
+import { exerciseFiles } from "../../../../lib/grade/loader";
+import { isLearnersWork } from "../../../../app/grade/submissions/choose";
 import { answerSource } from "../../../../app/kernel/runtime/answer-source";
 import { describeAnswer, findAnswer } from "../../../../app/notebook/answer-cells";
 import { realmAnswer } from "../../../../lib/grade/realm/realm";
@@ -117,6 +120,30 @@ test.each(["\n", "|"])("an import loses the names that only a plot uses (%#)", (
   const code = `*import { chart, majority } from "distlab"; const double = (n) => majority(3) * n;${between}chart([]);`;
   expect(findAnswer(cellsOf(code.split("|")), query).source).toMatch(/^import { majority } from "distlab";\s+const/);
 });
+
+test.each([true, false])(
+  "a call that fills the unchanged stub is the learner's work (tagged: %s)",
+  async (isTagged) => {
+    const id = "02-eight-fallacies/eight-ways";
+    const start = readFileSync(exerciseFiles(root, id).stub, "utf8");
+    const names = [...start.matchAll(/^export const (\w+)/gm)].map(([, name]) => name!);
+    const isWork = (added: string): Promise<boolean> => {
+      const cells = [{ source: start + added, label: "cell 1", tags: isTagged ? [id] : [] }];
+      const { source, fallbacks } = findAnswer(cells, { id, names, stubOf: () => start });
+      const candidate = {
+        id,
+        name: "mine.ipynb",
+        source: Buffer.from(source),
+        fallbacks,
+        modified: 0,
+        isCertain: true,
+      };
+      return isLearnersWork(candidate, root, new Map());
+    };
+    expect(await isWork("function fill() { reliable.push(1); }")).toBe(false);
+    expect(await isWork("function fill() { reliable.push(1); } fill();")).toBe(true);
+  },
+);
 
 test("a mistake in the answer's own cell is told", async () => {
   expect(await doubled("*function double( { return 1; }")).toMatch(/the cells, line 1 is not TypeScript/);

@@ -67,7 +67,7 @@ function problemOn(friday: Friday, world: World, week: number): string | undefin
   const lost = world.loss && friday.find((sent) => sent.lost);
   const isUnknown = result === "unknown" && lost !== undefined && isWithBank(lost);
   const ofWages = wagesProblem(friday, world, week, isUnknown);
-  if (ofWages) return ofWages;
+  if (ofWages) return ofWages.endsWith("is not paid") ? `${ofWages}, and payWages ends with "${result}"` : ofWages;
   if (result !== "paid" && !isUnknown) return `the wages are paid, but payWages ends with "${result}"`;
   const tookMs = Math.round(report.atMs - friday[0]!.atMs);
   const allowedMs = lost ? 5000 : 2000;

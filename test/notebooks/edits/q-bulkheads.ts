@@ -15,4 +15,11 @@ export const edits: Edit[] = [
     shows: /and 1\d\d calls for reviews before/,
   },
   { invited: "why", cell: "picture", replace: [["slowMs = 5000", "slowMs = 300"]], shows: /Refused: 0 checkouts/ },
+  {
+    invited: "why",
+    cell: "mechanism",
+    replace: [["if (free === 0) return false;", ""]],
+    run: "picture",
+    shows: /all 50 threads were busy/,
+  },
 ];

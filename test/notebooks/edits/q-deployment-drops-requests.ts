@@ -13,4 +13,14 @@ export const edits: Edit[] = [
     run: "picture",
     shows: /\b0 refused, [1-9]\d* cut off/,
   },
+  {
+    invited: "why",
+    cell: "mechanism",
+    replace: [
+      ["server.stopListening();", ""],
+      ["server.exit();", ""],
+    ],
+    run: "picture",
+    shows: /never exits/,
+  },
 ];

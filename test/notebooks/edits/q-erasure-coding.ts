@@ -10,4 +10,5 @@ export const edits: Edit[] = [
   },
   { invited: "why", cell: "picture", replace: [["slider(3,", "slider(5,"]], shows: /8 \+ 4 .* 100%/ },
   { invited: "placement", cell: "machines", replace: [["machines = 4", "machines = 12"]], shows: /8 \+ 4 +1\.5 × +4/ },
+  { invited: "why", cell: "mechanism", replace: [["y += term;", ""]], run: "picture", shows: /8 \+ 4 .* 100%/ },
 ];

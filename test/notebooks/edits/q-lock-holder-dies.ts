@@ -8,4 +8,11 @@ export const edits: Edit[] = [
     replace: [["slider(4,", "slider(10,"]],
     shows: /No holder: 9 s\. Two holders: 0 s/,
   },
+  {
+    invited: "why",
+    cell: "independent-servers",
+    replace: [[">= 2", ">= 4"]],
+    run: "checked",
+    shows: /Locks on disk[^]*two of three votes win +✗/,
+  },
 ];

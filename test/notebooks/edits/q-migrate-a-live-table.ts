@@ -17,4 +17,5 @@ export const edits: Edit[] = [
     ],
     shows: /0 rows are empty and 0 are stale/,
   },
+  { invited: "lost-update", cell: "race", replace: [["yield* db.setNew({ to });", ""]], shows: /Script alone · ✗/ },
 ];

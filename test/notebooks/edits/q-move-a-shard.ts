@@ -10,4 +10,10 @@ export const edits: Edit[] = [
     run: "repair",
     shows: /Lost: 0 writes\. Blocked: 1\d00 ms/,
   },
+  {
+    invited: "repaired",
+    cell: "repair",
+    replace: [["from.refuses = true;", "from.refuses = true; map.owner = to;"]],
+    shows: /map changes: 40 rows/,
+  },
 ];

@@ -10,4 +10,11 @@ export const edits: Edit[] = [
     shows: /One zone: 0 %/,
   },
   { invited: "why", cell: "picture", replace: [["slider(3,", "slider(2,"]], shows: /One machine: 32 %/ },
+  {
+    invited: "two-sites",
+    cell: "mechanism",
+    replace: [["up.length >", "up.length >="]],
+    run: "sites",
+    shows: /2 \+ 2 +✗ two quorums/,
+  },
 ];

@@ -10,4 +10,11 @@ export const edits: Edit[] = [
     run: "compared",
     shows: /all layers retry +10 +270[^]*no retries +54\b/,
   },
+  {
+    invited: "why",
+    cell: "mechanism",
+    replace: [["return false;", "return true;"]],
+    run: "picture",
+    shows: /retry returned true without getting an answer/,
+  },
 ];

@@ -19,4 +19,11 @@ export const edits: Edit[] = [
     run: "picture",
     shows: /delayed during 0 s/,
   },
+  {
+    invited: "why",
+    cell: "mechanism",
+    replace: [["yield* wait(pause);", "while (members.some(({ log }) => log >= member.log)) yield;"]],
+    run: "picture",
+    shows: /1 of 3 had restarted/,
+  },
 ];

@@ -11,6 +11,13 @@ export const edits: Edit[] = [
       ["yield* db.markDone({ night });", "yield* db.markDone({ night }); yield* db.addInvoice();"],
     ],
     run: "checked",
-    shows: /With a crash[^]*^invoices: 0 +✗ wrong/m,
+    shows: /With a crash[^]*^invoices: 0; lock: free +✗ wrong/m,
+  },
+  {
+    invited: "repaired",
+    cell: "repair",
+    replace: [["yield* db.unlock();", ""]],
+    run: "checked",
+    shows: /Without a crash · ✗/,
   },
 ];

@@ -8,4 +8,11 @@ export const edits: Edit[] = [
     replace: [["slider(4,", "slider(1,"]],
     shows: /Lost: 0\. Stale: 0\. Allowed: 100/,
   },
+  {
+    invited: "repaired",
+    cell: "repair",
+    replace: [["here.shared.price = price;", ""]],
+    run: "compared",
+    shows: /connected +0 +480/,
+  },
 ];

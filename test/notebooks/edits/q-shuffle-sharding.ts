@@ -14,4 +14,11 @@ export const edits: Edit[] = [
     replace: [["choice(2,", "choice(4,"]],
     shows: /lost some .* 7\d\d\n[^]*for 0 with shuffle/,
   },
+  {
+    invited: "why",
+    cell: "mechanism",
+    replace: [["(tenant * size) % 16", "tenant * size"]],
+    run: "picture",
+    shows: /for 993 tenants with cells/,
+  },
 ];

@@ -9,4 +9,11 @@ export const edits: Edit[] = [
     replace: [["hash32(sale.order)", "hash32(sale.product)"]],
     shows: /Exact counts: 10 of 10/,
   },
+  {
+    invited: "why",
+    cell: "mechanism",
+    replace: [["(sums.get(product) ?? 0) + sold", "sold"]],
+    run: "picture",
+    shows: /Exact counts: 0 of 10/,
+  },
 ];

@@ -3,4 +3,11 @@ import type { Edit } from "../edits";
 
 export const edits: Edit[] = [
   { invited: "why", cell: "picture", replace: [["slider(28,", "slider(36,"]], shows: /100,000 ids: 0\b/ },
+  {
+    invited: "choosing",
+    cell: "snowflake",
+    replace: [["counter + 1", "0"]],
+    run: "mishaps",
+    shows: /every 10 ms +450/,
+  },
 ];

@@ -65,7 +65,7 @@ beforeAll(() => {
   const blocks = examples.map(
     ({ of, code }, index) => `// ${of}\nexport async function sample${index}(): Promise<void> {\n${code}\n}`,
   );
-  const types = "AnyProtocol, Fault, NodeId, Protocol, SequentialNode, StateOf, Steps, World";
+  const types = "AnyProtocol, Fault, NodeId, Protocol, RaftState, SequentialNode, StateOf, Steps, World";
   program = programWith(
     `import type { ${types} } from "distlab";\nimport { ${names.join(", ")} } from "distlab";\n${blocks.join("\n")}\n`,
   );

@@ -2,8 +2,31 @@
  * Programs of earlier releases that must compile, and the repairs that docs/releases.md gives for those that cannot.
  * Each repair stands beside the later code that rules out the earlier type. The type checker judges this file.
  */
-import { always, canAlwaysReach, raft, show, simulate, sometimes, table, withClients } from "distlab";
-import type { Data, Drawing, LogEntry, Property, QueueOptions, RaftElectionState, Run } from "distlab";
+import {
+  always,
+  canAlwaysReach,
+  checkSequential,
+  raft,
+  show,
+  simulate,
+  sometimes,
+  table,
+  verdict,
+  withClients,
+} from "distlab";
+import type {
+  Data,
+  Drawing,
+  HistoryModel,
+  LogEntry,
+  Property,
+  QueueOptions,
+  RaftElectionState,
+  Run,
+  SpaceTimeOptions,
+  Traced,
+  VerdictOptions,
+} from "distlab";
 import { expectTypeOf } from "vitest";
 
 const protocol = withClients(raft({ members: 3 }), {});
@@ -55,4 +78,18 @@ export function wrappersOfShowAndTable(drawing: Drawing, rows: readonly object[]
   const shown: Parameters<typeof show>[0][] = [drawing, { mark: "bar" }];
   const tables: Parameters<typeof table>[0][] = [rows.slice(1), { A: { role: "leader" } }];
   for (const one of [...shown, ...tables.map((given) => table(given))]) show(one);
+}
+
+export const modelOf = (...given: Parameters<typeof checkSequential>): HistoryModel | undefined => given[1];
+export const wrapperOfSequential: typeof checkSequential = (history, model, options) =>
+  checkSequential(history, model, options);
+
+export function copyOfProperty({ kind, name, holds }: Property): Property {
+  expectTypeOf(kind).toEqualTypeOf<"always" | "sometimes" | "canAlwaysReach">();
+  return { kind, name, holds };
+}
+
+export function optionsOfVerdict({ trace, protocols }: Traced, given: VerdictOptions): boolean {
+  const drawn: SpaceTimeOptions = { nodes: given.drawn?.nodes ?? [] };
+  return verdict(true, { text: given.text ?? "", run: { trace, protocols }, drawn }).holds;
 }

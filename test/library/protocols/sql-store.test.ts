@@ -159,8 +159,10 @@ test.each([
   ["snapshot", "duplicate key"],
   ["serializable", "serialization failure"],
 ] as const)("at %s, the second of two clients that check and insert a key gets: %s", (level, why) => {
-  const book = "select count(*) into c from booking; if c = 0 then insert into booking values (1); end if;";
-  const { trace } = simulate({ protocol: store(level, [book, book], { attempts: 2 }), network: { latencyMs: 10 } });
+  const { trace } = simulate({
+    protocol: store(level, [book(1), book(1)], { attempts: 2 }),
+    network: { latencyMs: 10 },
+  });
   const errors = trace.events.flatMap((event) => (event.kind === "send" ? (event.message.why ?? []) : []));
   expect(errors).toEqual([why]);
 });

@@ -36,7 +36,8 @@ export type SequentialVerdict = HistoryVerdict<"sequentially consistent">;
  */
 export function checkSequential(
   history: readonly Operation[],
-  options: HistoryOptions & ModelOptions,
+  modelOrOptions?: HistoryModel | (HistoryOptions & ModelOptions),
+  options?: HistoryOptions,
 ): SequentialVerdict;
 /** @param model see `checkLinearizable`. It has its own initial value. */
 export function checkSequential(

@@ -56,7 +56,7 @@ export const edits: Edit[] = [
   {
     invited: "replica-code",
     cell: "remember",
-    replace: [["ids.includes(id)", "rows.includes(row)"]],
+    replace: [["!ids.includes(id)", "!rows.includes(row)"]],
     shows: /✗ .*not on the disk/,
   },
 ];

@@ -171,6 +171,16 @@ export default grading.exercise({
           const what = `loads ${loads.join(" and ")}: requests for each server, of 200`;
           withDraws(answer, loads, () => grading.expectEqual(counts, expected, what));
         }
+        grading.beginCase();
+        const balancer = answer.create("createBalancer", grading.randomFrom(1 + seedOffset));
+        const picked = [
+          [1, 9],
+          [9, 1],
+        ].map((loads) => {
+          const loadOf = grading.code((list: number[]) => (server: number) => list[server], loads);
+          return balancer.call("pick", 2, loadOf);
+        });
+        grading.expectEqual(picked, [0, 1], "the servers that one balancer picks for loads 1 and 9, and then 9 and 1");
       },
     }),
     grading.example({

@@ -142,6 +142,11 @@ export default grading.exercise({
           0,
           "the counter of the last of them, the first at 101",
         );
+        const counters = stamps.slice(0, 4).map((stamp) => read(answer, stamp).counter);
+        grading.expectTrue(
+          counters.every(Number.isInteger) && new Set(counters).size === counters.length,
+          `the counters of the events at 100, 100, 90, 95, which share their wallMs: expected four different whole numbers, got ${counters.join(", ")}`,
+        );
       },
     }),
     grading.example({

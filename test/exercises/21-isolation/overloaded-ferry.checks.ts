@@ -64,7 +64,8 @@ function hintFor(rule: string, moves: Moves): string | undefined {
     moves.findLast(({ kind }) => kind === "answer"),
   );
   const vehicle = String(fieldOf(own[0], "vehicle"));
-  if (vehicle in Object(callsOf(own, "scan").at(-1)?.result))
+  const scan = callsOf(own, "scan").findLast((move) => fieldOf(move, "table") === fieldOf(own[0], "sailing"));
+  if (vehicle in Object(scan?.result))
     return "The vehicle had its row already, from another run of your handler. How does your code count that row?";
   return (
     answeredAfterRefusal(own, "commit") ??
@@ -103,6 +104,21 @@ export default repairExercise<Asked>({
     visits: [
       { atMs: 1, to: "A", requests: board(1, "lorry", 25) },
       { atMs: 51, to: "A", requests: board(1, "coach", 25) },
+    ],
+  },
+  secondIncident: {
+    title: "one vehicle books two sailings",
+    visits: [
+      {
+        atMs: 1,
+        to: "A",
+        requests: ["sailing-1", "sailing-2"].map((sailing) => ({
+          kind: "board",
+          sailing,
+          vehicle: "lorry-1",
+          tonnes: 25,
+        })),
+      },
     ],
   },
   contention: {

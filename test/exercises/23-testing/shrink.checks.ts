@@ -217,6 +217,12 @@ export default grading.exercise({
         ];
         judge(answer, more, { needed: ["crash"], requires });
         judge(answer, ["write", "read", "write"], { needed: ["write", "write"], requires: [] });
+        // Every other step matters. Those in between form a chain, which can be removed only from one end.
+        const twelve = named(12);
+        const needed = twelve.filter((_, index) => index % 2 === 1);
+        const spare = twelve.filter((step) => !needed.includes(step));
+        for (const chain of [spare, spare.toReversed()])
+          judge(answer, twelve, { needed, requires: chain.slice(1).map((step, index) => [step, chain[index]!]) });
       },
     }),
     grading.example({

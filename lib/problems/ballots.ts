@@ -1,5 +1,6 @@
 /** Five Paxos acceptors whose ballots are plain numbers, and runs of the library's Paxos that start from their state. */
 import { paxos } from "../protocols/paxos/paxos";
+import { validity } from "../protocols/paxos/properties";
 import { bootedFrom, DirectedRun } from "./directed-run";
 
 /** Ballot 0 means none. `value` is null until the acceptor has accepted a ballot. */
@@ -26,5 +27,7 @@ export function paxosRun(
   });
   const proposals = Object.fromEntries(Object.entries(proposers).map(([name, { wants }]) => [name, wants]));
   const protocol = paxos({ members: acceptorNames, proposals, learners: Object.keys(proposers).slice(0, 1) });
-  return new DirectedRun({ protocol: bootedFrom(protocol, Object.fromEntries(disks)) }, down);
+  // The values on the disks come from earlier proposers, which are not part of this run.
+  const contract = { ...protocol.contract!, safety: protocol.contract!.safety.filter((one) => one !== validity) };
+  return new DirectedRun({ protocol: bootedFrom({ ...protocol, contract }, Object.fromEntries(disks)) }, down);
 }

@@ -28,7 +28,7 @@ const faults: readonly KnownFault[] = [
   {
     fault: "a refusal of an old term confirms a read",
     subject: "raft",
-    oracle: "linearizable",
+    oracle: "linearizable as a key-value store",
     seed: 1114,
     file: "raft/reads.ts",
     undo: [["confirms ? request.round : 0", "request.round"]],
@@ -52,7 +52,7 @@ const faults: readonly KnownFault[] = [
   {
     fault: "two view changes make PBFT execute a request twice",
     subject: "pbft",
-    oracle: "at most once",
+    oracle: "the card's safety",
     seed: 190,
     file: "byzantine/pbft.ts",
     undo: [["isRepetition ? null : request", "request"]],
@@ -68,7 +68,7 @@ const faults: readonly KnownFault[] = [
   {
     fault: "a restarted client of a chain counts from 1 again",
     subject: "chainReplication",
-    oracle: "linearizable",
+    oracle: "linearizable as a register",
     seed: 30,
     file: "replication/chain-replication.ts",
     undo: [["saved?.serial ?? 0", "0"]],

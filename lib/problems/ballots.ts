@@ -1,6 +1,6 @@
 /** Five Paxos acceptors whose ballots are plain numbers, and runs of the library's Paxos that start from their state. */
 import { paxos } from "../protocols/paxos/paxos";
-import { validity } from "../protocols/paxos/properties";
+import { validity } from "../protocols/paxos/chosen";
 import { bootedFrom, DirectedRun } from "./directed-run";
 
 /** Ballot 0 means none. `value` is null until the acceptor has accepted a ballot. */

@@ -41,7 +41,7 @@ export function notesOnTiming(
   let needed: readonly Fault[] = timing.faults;
   // Later faults go first, because they may have begun only after the failure.
   for (const fault of timing.faults.toReversed()) {
-    if (budget.isSpent) break;
+    if (budget.played + lines.length > movesMax) break;
     if (fault.kind === "clock" && clockReaders.includes(fault.node)) continue;
     const others = needed.filter((other) => other !== fault);
     if (failsWith(timing.withOnly(others))) needed = others;

@@ -5,18 +5,22 @@ import { copyOfTheCourse } from "../support/course";
 import { cellOf, newContext, open, scrollTo } from "../support/harness";
 import { browser, server, useCourse } from "../support/session";
 
-useCourse(() => copyOfTheCourse("committed"), { graded: true });
+const chapter = "17-two-and-three-phase-commit";
+
+useCourse(() => copyOfTheCourse("committed", [chapter]));
 
 test("a rule that is switched off shows the shortest run that goes wrong, and comes back", async () => {
   const context = await newContext(browser, server);
-  const { page } = await open(context, server, "17-two-and-three-phase-commit");
+  const { page } = await open(context, server, chapter);
   const card = cellOf(page, "card-with-switches");
   await scrollTo(card);
   const rule = (name: string) => card.getByRole("group", { name: "Rule switched off" }).getByRole("radio", { name });
   await rule("commits only if all have voted yes").click();
   const run = card.getByRole("group", { name: /^Player/ });
   await run.waitFor({ timeout: 60_000 });
-  await expect.poll(() => card.getByRole("table").innerText()).toMatch(/no two nodes decide differently\W+breaks/);
+  await expect
+    .poll(() => card.getByRole("table").innerText())
+    .toMatch(/a commit needs a yes from every participant\W+breaks/);
   await card.getByRole("button", { name: "Show details" }).click();
   await card.getByRole("button", { name: "What next …" }).waitFor();
   await rule("none").click();

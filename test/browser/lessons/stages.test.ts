@@ -183,6 +183,9 @@ test(
     await poll(() => page.evaluate(inView(".cm-line"))).toBeGreaterThanOrEqual(30);
     await poll(() => page.evaluate(inView(".broken-rule"))).toBe(1);
     await poll(() => page.evaluate(inView(".hints"))).toBe(1);
+    // The click has left the table scrolled, with a part of a row at each edge.
+    await page.locator(".story-rows").evaluate((rows) => rows.scrollTo(0, 0));
+    await poll(() => page.evaluate(inView(".story-frame.is-chosen"))).toBe(1);
     await poll(() => page.evaluate(inView(".story-frame"))).toBeGreaterThanOrEqual(5);
     const cutOff = await page
       .locator(".stage-tabs, .stage-tabs span")

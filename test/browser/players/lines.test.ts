@@ -57,32 +57,35 @@ describe.for(["server", "site"])("on a %s", (place) => {
   const opened = async (chapter: string): ReturnType<typeof open> =>
     open(await newContext(browser, server, { viewport: { width: 1360, height: 900 } }), server, chapter);
 
-  test("the election, also on a wall", async () => {
-    const [{ page, context, faults }, count] = await Promise.all([opened(election), countOfElection()]);
-    const cell = cellOf(page, "player");
-    await showCode(cell);
-    expectOnce(await compareSteps(cell, count)).toBe(count.ran.size);
-    await page.getByRole("button", { name: "Chapter actions" }).click();
-    await page.getByRole("menuitem", { name: "Present" }).click();
-    await page.locator(".presenter-step", { hasText: /^1 / }).waitFor();
-    for (let presses = 0; presses < 10 && !(await cell.isVisible()); presses++) await page.keyboard.press("PageDown");
-    // The player is made anew, and a further key could turn the page before it is there.
-    await panelOf(cell).waitFor();
-    await cell.locator(".code-line.has-run").first().click();
-    const sizes = `[...document.querySelectorAll(".code-panel *")].map((one) => parseFloat(getComputedStyle(one).fontSize) * one.currentCSSZoom)`;
-    expect(Math.min(...(await page.evaluate<number[]>(sizes)))).toBeGreaterThan(17.99);
-    expect(faults).toEqual([]);
-    await context.close();
-  });
+  // lessons/lines.test.ts has the election on a server.
+  if (place === "site")
+    test("the election, also on a wall", async () => {
+      const [{ page, context, faults }, count] = await Promise.all([opened(election), countOfElection()]);
+      const cell = cellOf(page, "player");
+      await showCode(cell);
+      expectOnce(await compareSteps(cell, count)).toBe(count.ran.size);
+      await page.getByRole("button", { name: "Chapter actions" }).click();
+      await page.getByRole("menuitem", { name: "Present" }).click();
+      await page.locator(".presenter-step", { hasText: /^1 / }).waitFor();
+      for (let presses = 0; presses < 10 && !(await cell.isVisible()); presses++) await page.keyboard.press("PageDown");
+      // The player is made anew, and a further key could turn the page before it is there.
+      await panelOf(cell).waitFor();
+      await cell.locator(".code-line.has-run").first().click();
+      const sizes = `[...document.querySelectorAll(".code-panel *")].map((one) => parseFloat(getComputedStyle(one).fontSize) * one.currentCSSZoom)`;
+      expect(Math.min(...(await page.evaluate<number[]>(sizes)))).toBeGreaterThan(17.99);
+      expect(faults).toEqual([]);
+      await context.close();
+    });
 
-  test("the blocked participant", async () => {
-    const [{ page, context, faults }, count] = await Promise.all([opened(commit), countOfBlocked()]);
-    const cell = cellOf(page, "blocked");
-    await showCode(cell);
-    expectOnce(await compareSteps(cell, count)).toBe(count.ran.size);
-    expect(faults).toEqual([]);
-    await context.close();
-  });
+  if (place === "server")
+    test("the blocked participant", async () => {
+      const [{ page, context, faults }, count] = await Promise.all([opened(commit), countOfBlocked()]);
+      const cell = cellOf(page, "blocked");
+      await showCode(cell);
+      expectOnce(await compareSteps(cell, count)).toBe(count.ran.size);
+      expect(faults).toEqual([]);
+      await context.close();
+    });
 
   test("a protocol that is typed into a cell, and the long run without its guard", async () => {
     const { page, context, faults } = await opened(commit);

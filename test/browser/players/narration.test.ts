@@ -1,6 +1,6 @@
 /**
- * Walks through each chapter's narrated run, and does its thing to try. With DISTLAB_STOPS set to a folder, it saves a
- * screenshot of each stop there.
+ * Walks through each chapter's narrated run, and does one thing to try of each kind. With DISTLAB_STOPS set to a folder,
+ * it does them all, and saves a screenshot of each stop there.
  */
 // @module-tag release
 import { join } from "node:path";
@@ -104,9 +104,23 @@ async function clickInDiagram(player: Locator, name: RegExp): Promise<void> {
   await player.page().mouse.click(x + width / 2, y + height / 2);
 }
 
+/** A cell for each kind of change. test/notebooks/narration/reader.test.ts solves every task without a page. */
+const triedCells = {
+  "a link is cut": "retried-order",
+  "a message is lost": "first-day",
+  "a message is late": "stale-price",
+  "a click in a diagram": "three-nodes",
+  "a machine restarts": "first-run",
+  "a machine resumes": "fenced",
+  "several machines crash": "player",
+  "a link is repaired": "sam-and-ben",
+  "a control is set": "reports-run",
+};
+
 for (const { chapter, cell, solution } of stories) {
+  const isTried = Object.values(triedCells).includes(cell) || Boolean(process.env["DISTLAB_STOPS"]);
   test(
-    `${chapter} ${cell}: the stops fit 1280 × 720, and the thing to try can be done`,
+    `${chapter} ${cell}: the stops fit 1280 × 720${isTried ? ", and the thing to try can be done" : ""}`,
     { ...sampledIf(chapter === election), timeout: 120_000 },
     async () => {
       const player = await playerIn(chapter, cell, standingStill);
@@ -117,13 +131,14 @@ for (const { chapter, cell, solution } of stories) {
       } while (await next(player));
       await poll(() => placeOf(player)).toContain(`${heights.length} of ${heights.length}`);
       expect([new Set(heights).size, await isInWindow(player)], `heights: ${heights}`).toEqual([1, true]);
+      expect(solution.length).toBeLessThanOrEqual(5);
+      if (!isTried) return;
       await buttonOf(player, "Try it").click();
       await player.locator(".dln-hint.is-task").waitFor();
       await player.evaluate(`(() => {
       const output = document.activeElement.closest(".outputs");
       new ResizeObserver(() => (window.lowest = Math.min(window.lowest ?? Infinity, output.offsetHeight))).observe(output);
     })()`);
-      expect(solution.length).toBeLessThanOrEqual(5);
       for (const change of solution) await make(player, change);
       await press(player, "End");
       await save(player, chapter, "tried");

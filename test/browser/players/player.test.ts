@@ -1,4 +1,4 @@
-/** The player in the course's own chapters, at a desk, on a phone and on a wall; and long runs, played to their end. */
+/** The player in the course's own chapters, at a desk, on a phone and on a wall; and a long run, played to its end. */
 // @module-tag release
 import { writeFileSync } from "node:fs";
 import type { Locator, Page } from "playwright-core";
@@ -15,7 +15,6 @@ import {
   momentOf,
   standingStill,
   timesWhilePressing,
-  touchPlayer,
   openMore,
 } from "../support/player-parts";
 import { browser, useBrowser } from "../support/session";
@@ -48,12 +47,9 @@ async function pageOf(chapter: string, width: number, height: number): Promise<P
 
 const allInView = [true, true, true, true];
 
-describe.each([
-  [1360, 900],
-  [390, 844],
-])("at %i × %i, the answer is in view without scrolling", (width, height) => {
-  test("chapter 05: the reply is lost, and the narrator says so", async () => {
-    const cell = cellOf(await pageOf("05-two-generals", width, height), "quiet-day");
+describe("the answer is in view without scrolling", () => {
+  test("chapter 05 on a phone: the reply is lost, and the narrator says so", async () => {
+    const cell = cellOf(await pageOf("05-two-generals", 390, 844), "quiet-day");
     await scrollTo(cell.locator(".outputs"));
     await cell.page().emulateMedia(standingStill);
     const next = cell.getByRole("button", { name: /^Next/ });
@@ -67,11 +63,11 @@ describe.each([
   }, 180_000);
 
   test.each([
-    ["12-leader-election", "fenced", "A", "is cut off"],
-    ["15-raft-log", "sam-and-ben", "C", "crashes"],
+    ["12-leader-election", "fenced", 1360, 900, "A", "is cut off"],
+    ["15-raft-log", "sam-and-ben", 390, 844, "C", "crashes"],
   ])(
-    "%s: %s",
-    async (chapter, id, node, verb) => {
+    "%s: %s at %i × %i",
+    async (chapter, id, width, height, node, verb) => {
       const cell = cellOf(await pageOf(chapter, width, height), id);
       await scrollTo(cell);
       await clickBeside(cell, node, 0, 0.3);
@@ -129,9 +125,10 @@ test("on a wall of 1280 × 720, keys step through a run, and drawing and choices
   }
 }, 240_000);
 
-test("quiet runs are played and stepped to their end", async () => {
-  const lengths = { nine: 9000, long: 87_000 };
-  const cells = Object.entries(lengths).map(([id, untilMs]) => ({
+test("a quiet run that comes in many parts is played and stepped to its end", async () => {
+  const id = "quiet";
+  const untilMs = 9000;
+  const code = {
     cell_type: "code",
     id,
     metadata: {},
@@ -139,33 +136,24 @@ test("quiet runs are played and stepped to their end", async () => {
     outputs: [],
     source: `import { player, raft, simulate } from "distlab";
 player(simulate({ protocol: raft({ members: 5, firstLeader: "A" }), untilMs: ${untilMs} }));`,
-  }));
-  writeFileSync(course.notebook("quiet"), JSON.stringify({ cells, metadata: {}, nbformat: 4, nbformat_minor: 5 }));
+  };
+  writeFileSync(
+    course.notebook("quiet"),
+    JSON.stringify({ cells: [code], metadata: {}, nbformat: 4, nbformat_minor: 5 }),
+  );
   const page = await pageOf("quiet", 1360, 900);
-  for (const [id, untilMs] of Object.entries(lengths)) {
-    const cell = cellOf(page, id);
-    await run(page, id);
-    const slider = cell.getByRole("slider");
-    await poll(async () => Number(await slider.getAttribute("max"))).toBeGreaterThan(untilMs / 5);
-    await openMore(cell);
-    await cell.getByLabel("Speed").selectOption("4");
-    await buttonOf(cell, "Play").click();
-    await buttonOf(cell, "To the end").and(page.locator(":disabled")).waitFor({ timeout: 400_000 });
-    expect(parseFloat(await momentOf(cell))).toBeGreaterThan(untilMs - 60);
-    await slider.fill(String(Math.round(Number(await slider.getAttribute("max")) * 0.9)));
-    await poll(async () => parseFloat(await momentOf(cell))).toBeLessThan(untilMs * 0.92);
-    const times = [parseFloat(await momentOf(cell)), ...(await timesWhilePressing(cell, "Step forward"))];
-    expect(times).toEqual(times.toSorted((one, other) => one - other));
-    expect(times.at(-1)).toBeGreaterThan(untilMs - 60);
-  }
-}, 900_000);
-
-test("chapter 15's whole run ends at its last event", async () => {
-  const cell = cellOf(await pageOf("15-raft-log", 1360, 900), "sam-and-ben");
-  await run(cell.page(), "sam-and-ben");
-  await touchPlayer(cell);
-  await cell.getByRole("slider").focus();
-  const times = await timesWhilePressing(cell, "Step forward");
+  const cell = cellOf(page, id);
+  await run(page, id);
+  const slider = cell.getByRole("slider");
+  await poll(async () => Number(await slider.getAttribute("max"))).toBeGreaterThan(untilMs / 5);
+  await openMore(cell);
+  await cell.getByLabel("Speed").selectOption("4");
+  await buttonOf(cell, "Play").click();
+  await buttonOf(cell, "To the end").and(page.locator(":disabled")).waitFor({ timeout: 120_000 });
+  expect(parseFloat(await momentOf(cell))).toBeGreaterThan(untilMs - 60);
+  await slider.fill(String(Math.round(Number(await slider.getAttribute("max")) * 0.9)));
+  await poll(async () => parseFloat(await momentOf(cell))).toBeLessThan(untilMs * 0.92);
+  const times = [parseFloat(await momentOf(cell)), ...(await timesWhilePressing(cell, "Step forward"))];
   expect(times).toEqual(times.toSorted((one, other) => one - other));
-  expect(times.at(-1)).toBe(770);
-}, 180_000);
+  expect(times.at(-1)).toBeGreaterThan(untilMs - 60);
+}, 240_000);

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { writeSite } from "../../../app/cli/site/write";
 import { Writer } from "../../../app/cli/terminal";
+import type { FamousFailure } from "../../../app/course/failures";
 import { failures, phone, twoTapsTellAll } from "../support/failure-page";
 import { serveFolder, type StaticServer } from "../support/static-server";
 import { openMore } from "../support/player-parts";
@@ -27,11 +28,24 @@ afterAll(async () => {
   rmSync(out, { recursive: true, maxRetries: 5 });
 });
 
-test.each(failures)("$title", { timeout: 180_000 }, async (failure) => {
+test("each failure's page has a picture for previews", async () => {
+  const page = await browser.newPage({ javaScriptEnabled: false });
+  for (const { id } of failures) {
+    await page.goto(`${site.address}failure-${id}.html`);
+    const picture = await page.locator('meta[property="og:image"]').getAttribute("content");
+    expect((await page.request.get(new URL(picture!, site.address).href)).ok(), id).toBe(true);
+  }
+  await page.close();
+});
+
+const answerLengthOf = ({ outcome, prevention }: FamousFailure): number => [outcome, ...prevention].join("").length;
+const longest = failures.toSorted((one, other) => answerLengthOf(other) - answerLengthOf(one)).slice(0, 3);
+/** Those that need the most room, and the one that no change prevents. */
+const tapped = failures.filter((failure) => longest.includes(failure) || failure.id === "traitor");
+
+test.each(tapped)("$title", { timeout: 180_000 }, async (failure) => {
   const page = await browser.newPage(phone);
   await page.goto(`${site.address}failure-${failure.id}.html`);
-  const picture = await page.locator('meta[property="og:image"]').getAttribute("content");
-  expect((await page.request.get(new URL(picture!, site.address).href)).ok()).toBe(true);
   await twoTapsTellAll(page, failure);
   await page.close();
 });

@@ -115,7 +115,7 @@ async function expectRun(page: Page): Promise<void> {
 }
 
 test("with a server, by mouse and by keyboard", async () => {
-  const course = copyOfTheCourse("committed");
+  const course = copyOfTheCourse("committed", ["05-two-generals"]);
   const server = await serve(course, true);
   const context = await newContext(browser, server);
   try {

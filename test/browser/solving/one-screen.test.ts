@@ -1,41 +1,33 @@
 /** On a small laptop, the end of the code, the first failure and the hint button are in view together after Check. */
-import { afterAll, beforeAll, expect, test } from "vitest";
-import { mainPathOf } from "../../../app/notebook/deeper";
-import { exerciseOf } from "../../../app/notebook/exercise";
-import { readNotebooks } from "../../../app/release/files";
-import { root } from "../../grading/answers/both-ways";
-import { exercisesWithCode, wrongAnswersTo } from "../../grading/answers/mistakes";
+import { expect, test } from "vitest";
+import { wrongAnswersTo } from "../../grading/answers/mistakes";
 import { sampledIf } from "../../support/sample";
 import { firstFailure } from "../support/answer-lines";
 import { copyOfTheCourse } from "../support/course";
-import { newContext, open, poll, serve } from "../support/harness";
-import { browser, useBrowser } from "../support/session";
+import { newContext, open, poll } from "../support/harness";
+import { browser, server, useCourse } from "../support/session";
 
 const viewport = { width: 1366, height: 768 };
 const topBarPx = 50;
 
-const mainExercises = new Set(
-  [...readNotebooks(root).values()].flatMap(({ cells }) => mainPathOf(cells).map(exerciseOf)),
-);
-const ids = exercisesWithCode().filter((id) => mainExercises.has(id) && id >= "05" && id < "19");
+/** The first three have no story of the harm, and the others have one. */
+const ids = [
+  "06-failure-detection/heartbeat-detector",
+  "07-clocks/vector-clock",
+  "18-sagas/order-saga",
+  "13-paxos/acceptor",
+  "15-raft-log/append-entries",
+  "17-two-and-three-phase-commit/participant",
+];
+const chapterOf = (id: string): string => id.split("/")[0]!;
 
-let course: ReturnType<typeof copyOfTheCourse>;
-let server: Awaited<ReturnType<typeof serve>>;
-useBrowser();
-beforeAll(async () => {
-  course = copyOfTheCourse("committed");
-  server = await serve(course, true);
-});
-afterAll(async () => {
-  await server?.close();
-  course?.remove();
-});
+useCourse(() => copyOfTheCourse("committed", ids.map(chapterOf)), { graded: true });
 
 for (const id of ids)
   test(`a wrong answer to ${id} fits on one screen`, sampledIf(id === "13-paxos/acceptor"), async () => {
     const context = await newContext(browser, server, { viewport });
     try {
-      const { page } = await open(context, server, id.split("/")[0]!);
+      const { page } = await open(context, server, chapterOf(id));
       const failure = await firstFailure(page, id, wrongAnswersTo(id)[0]!.source);
       const exercise = page.locator(`[data-exercise="${id}"]`);
       const hint = failure.getByRole("button", { name: "Hint 1 of" });

@@ -3,8 +3,9 @@ import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect } from "vitest";
 import { parseNotebook } from "../../app/notebook/nbformat";
-import { emptyKernelValues, planOf } from "../../app/notebook/dependencies/analysis";
-import { startSharingKernel } from "../support/shared-compiler";
+import { planOf, simulateCell, simulateFailedCell } from "../../app/notebook/dependencies/analysis";
+import type { CellCode, MutableKernelValues } from "../../app/notebook/dependencies/analysis";
+import { startSharingKernel, type SharingKernel } from "../support/shared-compiler";
 
 export interface Edit {
   /** The id of the Markdown cell that invites it. */
@@ -29,6 +30,27 @@ function textOf(outputs: readonly unknown[]): string {
     .join("\n");
 }
 
+/** Runs a cell as the page does: after those that it needs, if their values are missing or outdated. @returns its text */
+async function runCell(
+  kernel: SharingKernel,
+  values: MutableKernelValues,
+  code: readonly CellCode[],
+  targetId: string,
+): Promise<string> {
+  const plan = planOf(code, values, [targetId]);
+  const imports = plan.imports === "" ? [] : [{ id: "", source: plan.imports }];
+  let text = "";
+  for (const cell of [...imports, ...code.filter(({ id }) => plan.cells.includes(id))]) {
+    // oxlint-disable-next-line no-await-in-loop -- one cell after the other
+    const { status, outputs } = await kernel.execute(cell.source);
+    text = textOf(outputs);
+    if (cell.id !== targetId) expect(status, `${cell.id}: ${text}`).toBe("ok");
+    if (status === "ok") simulateCell(values, cell);
+    else simulateFailedCell(values, cell);
+  }
+  return text;
+}
+
 /** Makes each edit of a notebook in turn, runs the cells that it needs, and compares the result with the promise. */
 export async function makeEdits(name: string): Promise<void> {
   const { edits } = (await import(here(`edits/${name}.ts`))) as { edits: readonly Edit[] };
@@ -40,6 +62,7 @@ export async function makeEdits(name: string): Promise<void> {
   };
   expect(edits).not.toEqual([]);
   const kernel = await startSharingKernel();
+  const values: MutableKernelValues = new Map();
   try {
     for (const { invited, cell, replace, run = cell, shows } of edits) {
       cellOf(invited, "markdown");
@@ -55,16 +78,8 @@ export async function makeEdits(name: string): Promise<void> {
       const code = cells
         .filter(({ cell_type }) => cell_type === "code")
         .map((one) => ({ id: String(one["id"]), source: one["id"] === cell ? edited : joined(one.source) }));
-      const plan = planOf(code, emptyKernelValues, [run]);
-      const sources = [plan.imports, ...code.filter(({ id }) => plan.cells.includes(id)).map(({ source }) => source)];
-      for (const source of sources.slice(0, -1)) {
-        // oxlint-disable-next-line no-await-in-loop -- one cell after the other
-        const { status, outputs } = await kernel.execute(source);
-        expect(status, textOf(outputs)).toBe("ok");
-      }
       // oxlint-disable-next-line no-await-in-loop -- one edit after the other
-      const { outputs } = await kernel.execute(sources.at(-1)!);
-      expect(textOf(outputs), `${invited}, with the edit`).toMatch(shows);
+      expect(await runCell(kernel, values, code, run), `${invited}, with the edit`).toMatch(shows);
     }
   } finally {
     await kernel.shutdown();

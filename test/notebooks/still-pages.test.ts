@@ -1,6 +1,6 @@
 /** A notebook as GitHub shows it, which is with nbconvert 7: the lesson without its set-up, and no failing stub. */
 import { execFileSync } from "node:child_process";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { parseHTML } from "linkedom";
@@ -15,6 +15,18 @@ const folder = join(import.meta.dirname, "../../notebooks");
 /** Where install-nbconvert.sh puts it. */
 const tools = process.env["DISTLAB_NBCONVERT"] ?? join(homedir(), ".cache/distlab-nbconvert");
 const nbconvert = join(tools, "bin/jupyter-nbconvert");
+/** Each kind of notebook. One function writes all the files, and the `repository` suite checks that they have its form. */
+const notebooks = [
+  "02-eight-fallacies",
+  "05-two-generals",
+  "11-quorums",
+  "14-raft-election",
+  "24-build-a-store",
+  "28-design-a-service",
+  "famous-failures",
+  "on-call",
+  "q-canary",
+];
 
 /** What the export shows, beside the ids of the code cells that the course's page leaves open and folds. */
 function exported(name: string, ...flags: readonly string[]) {
@@ -37,7 +49,7 @@ function exported(name: string, ...flags: readonly string[]) {
 }
 
 describe("nbconvert 7", needs("nbconvert 7, from test/notebooks/install-nbconvert.sh", existsSync(nbconvert)), () => {
-  for (const name of readdirSync(folder).filter((file) => file.endsWith(".ipynb")))
+  for (const name of notebooks.map((id) => `${id}.ipynb`))
     test(`shows ${name} without folded code or a failing stub`, sampledIf(/^(?:05|11|14)-/.test(name)), () => {
       const { opening, shownIds, checkResults, code } = exported(name);
       expect(opening).toMatch(/^On GitHub .* npm start /);

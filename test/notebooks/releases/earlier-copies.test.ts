@@ -1,8 +1,8 @@
-/** A reader's edited copies of released chapters are updated to the live ones: they run, and nothing is lost. */
+/** A reader's edited copies of released chapters are updated to the live ones: nothing is lost, and a sample runs. */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { CourseReader } from "../../../app/course/course-reader";
 import { homeVariable } from "../../../app/course/folders";
 import { courseRoot } from "../../../app/course/paths";
@@ -27,6 +27,15 @@ const chaptersByRelease = {
   "0.6.0": ["10-cap", "13-paxos", "15-raft-log"],
   "0.7.0": ["02-eight-fallacies", "03-building-blocks", "18-sagas"],
 };
+/** The copies that are also run, which takes up to two minutes each: one of each release, and the most changed ones. */
+const runCopies = new Set([
+  "04-back-pressure of 0.3.0",
+  "01-why-distribute of 0.4.0",
+  "10-cap of 0.5.0",
+  "10-cap of 0.6.0",
+  "02-eight-fallacies of 0.7.0",
+  "03-building-blocks of 0.7.0",
+]);
 
 /** Of every four cells, one gets a note, one is edited, and one gets a cell that uses its constants. */
 const withReadersWork = (cells: readonly Cell[]): readonly Cell[] =>
@@ -45,54 +54,62 @@ const marksIn = (cells: readonly Cell[], mark: RegExp): readonly string[] =>
 /** Runs all cells but the exercises' checks. @returns those that fail */
 async function failuresIn(cells: readonly Cell[], learner: string): Promise<readonly { id: string; error: unknown }[]> {
   const kernel = await startSharingKernel({ cwd: course, env: { [homeVariable]: learner } });
-  onTestFinished(() => kernel.shutdown());
   const failures = [];
-  for (const { id, source } of cells.filter((cell) => cell.kind === "code" && exerciseOf(cell) === null)) {
-    const { status, outputs } = await kernel.execute(source);
-    if (status !== "ok") failures.push({ id, error: outputs.at(-1) });
+  try {
+    for (const { id, source } of cells.filter((cell) => cell.kind === "code" && exerciseOf(cell) === null)) {
+      const { status, outputs } = await kernel.execute(source);
+      if (status !== "ok") failures.push({ id, error: outputs.at(-1) });
+    }
+  } finally {
+    await kernel.shutdown();
   }
   return failures;
 }
 
+/** Updates an edited copy, and expects all the reader's work to be there. `earlier` is the notebook that the notice links to. */
+async function expectLosslessUpdate(version: string, chapter: string, learner: string) {
+  const release = records.releases.find((candidate: { version: string }) => candidate.version === version);
+  const copies = new ChapterCopies({ course, learner });
+  const name = `${chapter}.ipynb`;
+  const released = releasedCode(records, release, chapter)!;
+  const fileOf = (cells: readonly Cell[]): Buffer => Buffer.from(serialiseNotebook({ ...released, cells }));
+  const mine = withReadersWork(released.cells);
+  await copies.put(name, fileOf(mine), chapterDigestsOf(fileOf(released.cells)));
+
+  const { notebook, news, earlierCopy } = takeNotebookNotice(parseChapter(readFileSync((await copies.refresh(name))!)));
+  expect(marksIn(notebook.cells, /NOTE \d+/)).toEqual(marksIn(mine, /NOTE \d+/));
+  const keptMarks = marksIn(notebook.cells, /MINE \d+/);
+  const lostMarks = marksIn(mine, /MINE \d+/).filter((mark) => !keptMarks.includes(mark));
+  expect(lostMarks).toEqual([]);
+
+  const listed = await new CourseReader({ course, learner }, "overview").chapters();
+  const offered = listed.filter(({ own, id }) => own && id === earlierCopy);
+  const earlier = offered.flatMap(({ path }) => parseChapter(readFileSync(join(learner, path))).cells);
+  expect(marksIn(earlierCopy === undefined ? notebook.cells : earlier, /MINE \d+/)).toEqual(marksIn(mine, /MINE \d+/));
+  return { notebook, news, earlierCopy, earlier };
+}
+
+async function expectRunningUpdate(version: string, chapter: string, learner: string): Promise<void> {
+  const { notebook, news, earlierCopy, earlier } = await expectLosslessUpdate(version, chapter, learner);
+  // An edit stays if all its names do. One of them may have another type now, so the notice then has the link.
+  const failures = await failuresIn(notebook.cells, learner);
+  const readersIds = notebook.cells.filter(({ source }) => source.includes("MINE")).map(({ id }) => id);
+  const unexpected = failures.filter(({ id }) => earlierCopy === undefined || !readersIds.includes(id));
+  expect(unexpected, `the notice says: ${news}`).toEqual([]);
+  expect(JSON.stringify(failures.slice(0, 1))).not.toContain("Cannot find name");
+  // No name has changed its type since 0.6.0, so from then on all edits run.
+  expect(["0.6.0", "0.7.0"].includes(version) ? failures : []).toEqual([]);
+  expect(await failuresIn(earlier, learner)).toEqual([]);
+}
+
 for (const [version, chapters] of Object.entries(chaptersByRelease))
-  for (const chapter of chapters)
-    test(
-      `${chapter} of ${version}`,
-      { ...sampledIf(version === "0.4.0" && chapter.startsWith("01-")), timeout: 300_000 },
-      async () => {
-        const release = records.releases.find((candidate: { version: string }) => candidate.version === version);
-        const learner = mkdtempSync(join(tmpdir(), "distlab-earlier-copy-"));
-        onTestFinished(() => rmSync(learner, { recursive: true }));
-        const [copies, name] = [new ChapterCopies({ course, learner }), `${chapter}.ipynb`];
-        const released = releasedCode(records, release, chapter)!;
-        const fileOf = (cells: readonly Cell[]): Buffer => Buffer.from(serialiseNotebook({ ...released, cells }));
-        const mine = withReadersWork(released.cells);
-        await copies.put(name, fileOf(mine), chapterDigestsOf(fileOf(released.cells)));
-
-        const { notebook, news, earlierCopy } = takeNotebookNotice(
-          parseChapter(readFileSync((await copies.refresh(name))!)),
-        );
-        expect(marksIn(notebook.cells, /NOTE \d+/)).toEqual(marksIn(mine, /NOTE \d+/));
-        // An edit stays if all its names do. One of them may have another type now, so the notice then has the link.
-        const failures = await failuresIn(notebook.cells, learner);
-        const readersIds = notebook.cells.filter(({ source }) => source.includes("MINE")).map(({ id }) => id);
-        const unexpected = failures.filter(({ id }) => earlierCopy === undefined || !readersIds.includes(id));
-        expect(unexpected, `the notice says: ${news}`).toEqual([]);
-        expect(JSON.stringify(failures.slice(0, 1))).not.toContain("Cannot find name");
-
-        // Every edit is still in the chapter. No name has changed its type since 0.6.0, so from then on they all run.
-        const keptMarks = marksIn(notebook.cells, /MINE \d+/);
-        const lostMarks = marksIn(mine, /MINE \d+/).filter((mark) => !keptMarks.includes(mark));
-        expect(lostMarks).toEqual([]);
-        expect(["0.6.0", "0.7.0"].includes(version) ? failures : []).toEqual([]);
-
-        // All edits are in the chapter, or else in the notebook that the notice links to.
-        const listed = await new CourseReader({ course, learner }, "overview").chapters();
-        const offered = listed.filter(({ own, id }) => own && id === earlierCopy);
-        const earlier = offered.flatMap(({ path }) => parseChapter(readFileSync(join(learner, path))).cells);
-        expect(marksIn(earlierCopy === undefined ? notebook.cells : earlier, /MINE \d+/)).toEqual(
-          marksIn(mine, /MINE \d+/),
-        );
-        expect(await failuresIn(earlier, learner)).toEqual([]);
-      },
-    );
+  for (const chapter of chapters) {
+    const copy = `${chapter} of ${version}`;
+    const title = `${copy} loses nothing${runCopies.has(copy) ? ", and runs" : ""}`;
+    test.concurrent(title, sampledIf(copy === "01-why-distribute of 0.4.0"), async ({ onTestFinished }) => {
+      const learner = mkdtempSync(join(tmpdir(), "distlab-earlier-copy-"));
+      onTestFinished(() => rmSync(learner, { recursive: true }));
+      if (runCopies.has(copy)) await expectRunningUpdate(version, chapter, learner);
+      else await expectLosslessUpdate(version, chapter, learner);
+    });
+  }

@@ -22,7 +22,7 @@ test("distlab run --all --check reproduces every committed output", { timeout: 1
   expect(status, text).toBe(0);
 });
 
-// All notebooks run there before a release.
+// The audit runs more notebooks there, and compiles all of them.
 test("on stock tslab every cell of a short answer shows the same drawings and text", () => {
   const { status, text } = runChapters("q-conditional-write", "--check", "--kernel", "stock");
   expect(status, text).toBe(0);

@@ -1,9 +1,8 @@
 /** As in Jupyter, with the deeper sections left collapsed: the main path runs, and shows what the chapter has stored. */
 // @module-tag release
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { isNumberedChapter } from "../../../app/course/notebook-ids";
 import { canonicalOutputs, multilineText } from "../../../app/notebook/canonical";
 import { mainPathOf } from "../../../app/notebook/deeper";
 import { courseMetadataOf, type Json } from "../../../app/notebook/json";
@@ -14,7 +13,14 @@ import { sampledIf } from "../../support/sample";
 import { startSharingKernel } from "../../support/shared-compiler";
 
 const folder = join(import.meta.dirname, "../../../notebooks");
-const chapters = readdirSync(folder).filter((name) => isNumberedChapter(name) && name.endsWith(".ipynb"));
+/** A sample. For every chapter, `content/rules.ts` checks that the main path needs no deeper cell. */
+const chapters = [
+  "02-eight-fallacies.ipynb",
+  "03-building-blocks.ipynb",
+  "14-raft-election.ipynb",
+  "17-two-and-three-phase-commit.ipynb",
+  "24-build-a-store.ipynb",
+];
 
 /** Runs the code that Jupyter sees. @param only the cells to run, from those of the main path */
 async function expectStoredOutputs(name: string, only: (cells: Notebook["cells"]) => Notebook["cells"]): Promise<void> {

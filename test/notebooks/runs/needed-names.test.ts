@@ -1,24 +1,31 @@
 /** Each cell of each chapter compiles after nothing but the cells that it needs: no name and no type is missing. */
-// @module-tag release
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { parseNotebook } from "../../../app/notebook/nbformat";
 import { Compiler } from "../../../app/kernel/compiler/compiler";
 import { nodeCompilerDependencies } from "../../../app/kernel/compiler/tslab";
-import { emptyKernelValues, planOf } from "../../../app/notebook/dependencies/analysis";
+import { emptyKernelValues, planOf, type CellCode } from "../../../app/notebook/dependencies/analysis";
 import { chaptersOfTheCourse } from "../../browser/support/course";
-import { sampledIf } from "../../support/sample";
+import { moduleOf, typeErrorsIn } from "../type-check";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
-let compiler: Compiler;
-beforeAll(() => {
-  compiler = new Compiler(root, nodeCompilerDependencies());
-});
-afterAll(() => compiler.close());
+
+function codeCellsOf(chapter: string): readonly CellCode[] {
+  const { cells } = parseNotebook(readFileSync(`${root}/notebooks/${chapter}.ipynb`, "utf8"));
+  return cells.flatMap((cell) =>
+    cell.cell_type === "code" ? [{ id: String(cell["id"]), source: String(cell.source) }] : [],
+  );
+}
+
+/** The code that a new kernel runs for one cell. */
+function neededCode(cells: readonly CellCode[], id: string): readonly string[] {
+  const plan = planOf(cells, emptyKernelValues, [id]);
+  return [plan.imports, ...cells.filter((cell) => plan.cells.includes(cell.id)).map(({ source }) => source)];
+}
 
 /** What is declared after these codes, or what the compiler objects to; what was compiled before is remembered. */
-function declarationsAfter(codes: readonly string[], known: Map<string, string>): string {
+function declarationsAfter(compiler: Compiler, codes: readonly string[], known: Map<string, string>): string {
   let [declarations, key] = ["", ""];
   for (const code of codes.filter((one) => one !== "")) {
     key += `${code}\n\n`;
@@ -33,17 +40,20 @@ function declarationsAfter(codes: readonly string[], known: Map<string, string>)
   return "";
 }
 
-for (const chapter of chaptersOfTheCourse())
-  test(chapter, sampledIf(chapter.startsWith("14-")), () => {
-    const notebook = parseNotebook(readFileSync(`${root}/notebooks/${chapter}.ipynb`, "utf8"));
-    const cells = notebook.cells.flatMap((cell) =>
-      cell.cell_type === "code" ? [{ id: String(cell["id"]), source: String(cell.source) }] : [],
-    );
-    const known = new Map<string, string>();
-    const faults = cells.map(({ id }) => {
-      const plan = planOf(cells, emptyKernelValues, [id]);
-      const needed = cells.filter((cell) => plan.cells.includes(cell.id));
-      return declarationsAfter([plan.imports, ...needed.map(({ source }) => source)], known);
-    });
-    expect(faults.filter((fault) => fault !== "")).toEqual([]);
-  });
+test("14-raft-election, with the kernel's compiler", () => {
+  const compiler = new Compiler(root, nodeCompilerDependencies());
+  onTestFinished(() => compiler.close());
+  const cells = codeCellsOf("14-raft-election");
+  const known = new Map<string, string>();
+  const faults = cells.map(({ id }) => declarationsAfter(compiler, neededCode(cells, id), known));
+  expect(faults.filter((fault) => fault !== "")).toEqual([]);
+});
+
+test("all chapters, with the native compiler, which finds a missing name among them", { tags: "release" }, () => {
+  const namesByCode = new Map([[moduleOf(["show(1);"]), "wrong"]]);
+  for (const chapter of chaptersOfTheCourse()) {
+    const cells = codeCellsOf(chapter);
+    for (const { id } of cells) namesByCode.set(moduleOf(neededCode(cells, id)), `${chapter}.${id}`);
+  }
+  expect(typeErrorsIn(namesByCode)).toEqual([expect.stringMatching(/^wrong\.ts.*Cannot find name 'show'/)]);
+});

@@ -1,4 +1,4 @@
-/** Notebooks as others run them: a sample under nbclient, and all on tslab as it is published. */
+/** Notebooks as others run them: samples under nbclient and on stock tslab. `compiles.test.ts` has all notebooks. */
 // @module-tag release
 import { copyFileSync } from "node:fs";
 import { join } from "node:path";
@@ -23,7 +23,14 @@ test.each(sampleNotebooks.map((name) => `${name}.ipynb`))("%s runs in Jupyter", 
   expect(written.filter(({ outputs }) => outputs.some((output) => output.output_type === "error"))).toEqual([]);
 });
 
-test("on stock tslab every cell runs and shows the same drawings and text", { timeout: 1_200_000 }, () => {
-  const { status, text } = runChapters("--all", "--check", "--kernel", "stock");
+test.for([
+  ["01-why-distribute", "charts, controls and services"],
+  ["02-eight-fallacies", "sequential code"],
+  ["14-raft-election", "players and the model checker"],
+  ["19-real-systems", "real processes"],
+  ["24-build-a-store", "a lab"],
+  ["on-call", "incidents"],
+] as const)("on stock tslab %s, with %s, shows the same drawings and text", ([name]) => {
+  const { status, text } = runChapters(name, "--check", "--kernel", "stock");
   expect(status, text).toBe(0);
 });

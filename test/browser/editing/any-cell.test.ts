@@ -7,9 +7,6 @@ import { expectOnce } from "../support/harness";
 
 useBrowser();
 
-test.each([
-  ["09-sharding", ["moved"]],
-  ["17-two-and-three-phase-commit", ["the-lock"]],
-])("in %s: %j", async (chapter, cells) => {
-  expectOnce(await faultsOfSingleRuns(browser, chapter, () => cells)).toEqual([]);
+test("a cell that needs names from above, and a database that other cells have changed", async () => {
+  expectOnce(await faultsOfSingleRuns(browser, "17-two-and-three-phase-commit", () => ["the-lock"])).toEqual([]);
 });

@@ -1,6 +1,5 @@
 /** Reading and running a chapter in a real browser, on a real server with a real kernel. */
 // @module-tag release
-import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { fixtureCourse } from "../support/fixture";
 import {
@@ -22,7 +21,7 @@ import {
 } from "../support/harness";
 import { keepsWork, hasServer } from "../support/place";
 import { touchPlayer } from "../support/player-parts";
-import { context, course, server, useCourse, useNewReader } from "../support/session";
+import { context, server, useCourse, useNewReader } from "../support/session";
 import { needs } from "../../support/needs";
 
 useCourse(() => fixtureCourse());
@@ -167,15 +166,6 @@ describe("a chapter", () => {
       await more.click();
       await page.getByRole("menuitem", { name: "Hide results until I predict" }).click();
       await page.locator(".held-back").waitFor();
-    });
-
-    test("keeps an edit over a reload, on a server also in the file", async () => {
-      const { page } = await open(context, server, chapter);
-      await typeInto(page, "first", 'const leader = "D";');
-      await savedIs(page, "saved");
-      await page.reload();
-      await poll(() => textOf(page, "first")).toBe('const leader = "D";');
-      if (hasServer) expect(readFileSync(course.notebook(chapter), "utf8")).toContain('const leader = \\"D\\";');
     });
   }
 

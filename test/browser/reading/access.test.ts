@@ -248,15 +248,6 @@ describe("the keyboard alone", () => {
 });
 
 describe("a screen reader", () => {
-  test("hears what ran, how long, and what failed", async () => {
-    const page = await openIn({}, chapter);
-    await run(page, "first");
-    await poll(() => page.locator('[role="status"][aria-live]').textContent()).toMatch(/^Cell 3 ran in \d/);
-    await typeInto(page, "last", "throw new RangeError('x');");
-    await run(page, "last");
-    await poll(() => page.locator('[role="alert"][aria-live]').textContent()).toMatch(/^Cell 10 failed: RangeError/);
-  });
-
   test("finds landmarks, headings and named cells", async () => {
     const page = await openIn({}, chapter);
     await page.getByRole("main").waitFor();

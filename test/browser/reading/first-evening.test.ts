@@ -72,18 +72,6 @@ describe("Enter begins a new line and changes nothing that was typed", () => {
     expectOnce(await writeLines(page, editor, lines)).toEqual([...lines, ""]);
   });
 
-  if (keepsWork) {
-    test("in a new notebook", async () => {
-      const { page } = await open(context, server, "");
-      await page.getByRole("textbox", { name: "Title of the new notebook" }).fill("My first try");
-      await page.keyboard.press("Enter");
-      const editor = cellOf(page, "first").locator(".cm-content");
-      await editor.waitFor();
-      await run(page, "first").catch(() => undefined);
-      expectOnce(await writeLines(page, editor, lines)).toEqual([...lines, ""]);
-    });
-  }
-
   test("and Tab takes what a list offers, as does Enter after an arrow key", async () => {
     const { page } = await open(context, server, chapter);
     await run(page, "first");

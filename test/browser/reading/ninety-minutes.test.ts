@@ -9,12 +9,14 @@ import { clickThrough } from "../support/clicker";
 import { copyOfTheCourse, type CourseFolder } from "../support/course";
 import { cellOf, launch, newContext, poll, TestServer } from "../support/harness";
 
+const chapters = ["05-two-generals", "10-cap", "14-raft-election", "15-raft-log", "17-two-and-three-phase-commit"];
+
 let course: CourseFolder;
 let server: TestServer;
 let browser: Browser;
 
 beforeAll(async () => {
-  course = copyOfTheCourse("committed");
+  course = copyOfTheCourse("committed", chapters);
   server = new TestServer(course, true);
   [browser] = await Promise.all([launch(), server.start()]);
 });

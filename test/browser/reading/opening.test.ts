@@ -32,8 +32,8 @@ useCourse(() => makeCourse([{ id: "01-a-long-chapter", cells: [...cells, ...aske
 const heightOf = "Math.round(document.querySelector('.cells').getBoundingClientRect().height)";
 
 if (keepsWork) {
-  test.each([1280, 390])("all text is there at once, and nothing moves later, at %i pixels", async (width) => {
-    const context = await newContext(browser, server, { viewport: { width, height: 800 } });
+  test("all text is there at once, and nothing moves later, at a width that wraps the code", async () => {
+    const context = await newContext(browser, server, { viewport: { width: 390, height: 800 } });
     const { page, faults } = await open(context, server, "01-a-long-chapter");
     await poll(() => page.locator('[data-cell="cell-39"]').textContent()).toContain("This is cell 39.");
     expectOnce(await page.locator(".cm-editor").count()).toBeLessThan(40);

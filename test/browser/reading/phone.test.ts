@@ -16,7 +16,6 @@ const unfolded = `
 
 test("no chapter is wider than the screen, whatever is unfolded, and drawings and tables are whole", async () => {
   const [browser, course] = [await launch(), copyOfTheCourse("committed")];
-  course.restore();
   const server = await serve(course);
   const options = { javaScriptEnabled: false, viewport: { width, height: 740 }, isMobile: true };
   const page = await (await newContext(browser, server, options)).newPage();

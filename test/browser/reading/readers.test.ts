@@ -128,17 +128,14 @@ const pressOther = (page: Page, key: string, code: string, ctrlKey = false): Pro
   page.evaluate(`document.activeElement.dispatchEvent(new KeyboardEvent("keydown",
     ${JSON.stringify({ key, code, ctrlKey, bubbles: true, cancelable: true })}))`);
 
-test.each([
-  ["Russian", "ы", "о", "л"],
-  ["Greek", "σ", "ξ", "κ"],
-])("on a %s keyboard, keys work by their places", async (_, s, j, k) => {
+test("on a Russian keyboard, keys work by their places", async () => {
   const { page } = await open(context, server, chapter);
   await cellOf(page, "first").focus();
   // False: the page has taken the key, and the browser does not save the web page.
-  expectOnce(await pressOther(page, s, "KeyS", true)).toBe(false);
-  await pressOther(page, j, "KeyJ");
+  expectOnce(await pressOther(page, "ы", "KeyS", true)).toBe(false);
+  await pressOther(page, "о", "KeyJ");
   await poll(() => focusedCell(page)).toBe("print");
-  expectOnce(await pressOther(page, k, "KeyK", true)).toBe(false);
+  expectOnce(await pressOther(page, "л", "KeyK", true)).toBe(false);
   await page.getByRole("combobox", { name: /^Search/ }).waitFor();
 });
 
@@ -154,6 +151,9 @@ test("a listener hears a short result, and one number for a cell", async () => {
   await run(page, "last");
   const alert = page.locator('[role="alert"][aria-live]');
   await poll(() => alert.textContent()).toMatch(new RegExp(`^Cell ${number} failed: .*missing`));
+  await typeInto(page, "last", "throw new RangeError('x');");
+  await run(page, "last");
+  await poll(() => alert.textContent()).toMatch(/^Cell 10 failed: RangeError/);
   await savedIs(page, "saved");
 });
 

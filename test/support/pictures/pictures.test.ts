@@ -1,4 +1,4 @@
-/** The README's pictures, taken from the page as it is. `npm run pictures` writes them into docs/pictures. */
+/** The pictures of the README and the manual, taken from the page. `npm run pictures` writes them into docs/pictures. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Browser, BrowserContext, Locator, Page } from "playwright-core";
@@ -28,7 +28,7 @@ afterAll(async () => {
 
 /** @param top what stands at the top of the picture, below the page's bar */
 async function take(page: Page, name: string, top?: Locator): Promise<void> {
-  const pages = ["README.md", "docs/learning.md", "docs/workbench.md"];
+  const pages = ["docs/learning.md", "docs/narration.md", "docs/workbench.md"];
   expect(pages.map((path) => readFileSync(join(root, path), "utf8")).join("\n")).toContain(`pictures/${name})`);
   if (top !== undefined) {
     await scrollTo(top);

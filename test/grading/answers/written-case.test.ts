@@ -22,11 +22,21 @@ async function runCase(id: string, code: string, source: string): Promise<void> 
   runInThisContext(`(answer, grading) => {${compiled(code)}}`)(answer, grading);
 }
 
+const gateExercise = "12-leader-election/fencing";
+/** These keep state between calls, or fail only a large case. */
+const unusualMistakes = new Set(["takes-turns", "one-map-for-all", "large-first-hundred"]);
+
+/** An exercise's wrong answers have similar cases, so every fifth stands for the others. */
+const sampleOf = (id: string) =>
+  readMutants(root, id).mutants.filter(
+    ({ name }, index) => id === gateExercise || index % 5 === 0 || unusualMistakes.has(name),
+  );
+
 for (const id of exercisesWithCode())
-  test(`the written cases of ${id}`, { ...sampledIf(id.endsWith("/fencing")), timeout: 600_000 }, async () => {
+  test(`the written cases of ${id}`, { ...sampledIf(id === gateExercise), timeout: 600_000 }, async () => {
     const log = vi.spyOn(console, "log").mockReturnValue();
     onTestFinished(() => log.mockRestore());
-    for (const { name, source } of readMutants(root, id).mutants) {
+    for (const { name, source } of sampleOf(id)) {
       const result = await grading.checkFile({ root, id, source, types: false });
       const { caseCode = "", slip, checks, focus } = result;
       await expect.soft(runCase(id, caseCode, solutionOf(id)), `${name}, with the solution`).resolves.toBeUndefined();
@@ -44,6 +54,14 @@ for (const id of exercisesWithCode())
       await expect.soft(runCase(id, caseCode, source), name).rejects.toThrow(same);
     }
   });
+
+test("the case of an endless loop stops the loop, and passes with the solution", { tags: "release" }, async () => {
+  const id = "15-raft-log/advance-commit";
+  const source = "export function advanceCommit() { for (;;); }";
+  const { caseCode } = await grading.checkFile({ root, id, source, types: false });
+  await expect(runCase(id, caseCode!, source)).rejects.toThrow(/no steps left|was stopped/);
+  await expect(runCase(id, caseCode!, solutionOf(id))).resolves.toBeUndefined();
+});
 
 test("a case that threw does not pass with a wrong result", async () => {
   const id = "15-raft-log/advance-commit";

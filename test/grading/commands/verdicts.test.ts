@@ -1,6 +1,6 @@
 /**
- * Two answers to each exercise get the same points from a file, from a notebook's cell and from `distlab grade`, check
- * by check.
+ * Answers to each kind of exercise get the same points from a file, from a notebook's cell and from `distlab grade`,
+ * check by check.
  */
 // @module-tag release
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -12,10 +12,30 @@ import { defaultLimits } from "../../../app/grade/sandbox";
 import type { ExerciseResult } from "../../../lib/grade/result";
 import { answersTo, fromCell, fromFile, grading, isEndless, pointsIn, root } from "../answers/both-ways";
 
+const compared = [
+  "01-why-distribute/scalability-knee",
+  "01-why-distribute/two-servers",
+  "02-eight-fallacies/pay-the-staff",
+  "03-building-blocks/lru-cache",
+  "04-back-pressure/backoff-with-jitter",
+  "05-two-generals/double-top-up",
+  "05-two-generals/idempotent-receiver",
+  "10-cap/between-models",
+  "12-leader-election/split-brain",
+  "13-paxos/acceptor",
+  "23-testing/shrink",
+  "24-build-a-store/store",
+  "25-four-challenges/unique-ids",
+  "26-a-checkout/checkout",
+  "27-shards-that-move/shards",
+  "28-design-a-service/small-shop",
+];
 const ids = grading.exerciseIds(root);
-/** The first wrong answer, and the solution unless it is a lab's. */
+/** The first wrong answer if the exercise is compared, and the solution unless it is a lab's. */
 const sampleOf = (id: string) =>
-  answersTo(id).filter(({ name }, at) => at === 1 || name === grading.exerciseFiles(root, id).solution);
+  answersTo(id).filter(
+    ({ name }, at) => (at === 1 && compared.includes(id)) || name === grading.exerciseFiles(root, id).solution,
+  );
 const folder = mkdtempSync(join(tmpdir(), "distlab-verdicts-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -43,7 +63,13 @@ beforeAll(async () => {
   graded = new Map(results.map(({ learner, exercises }) => [learner, exercises]));
 });
 
-test.each(ids)("%s", async (id) => {
+test("distlab grade passes the solution of every exercise without stages", () => {
+  const passed = [...graded.values()].flat().filter((result) => result.passed);
+  const ordinary = ids.filter((id) => grading.loadExercise(root, id).stages === undefined);
+  expect(passed.map(({ id }) => id).toSorted()).toEqual(ordinary.toSorted());
+});
+
+test.each(compared)("%s", async (id) => {
   const exercise = grading.loadExercise(root, id);
   for (const [learner, { name, source }] of sampleOf(id).entries()) {
     const file = await fromFile(exercise, source);

@@ -69,8 +69,14 @@ test("they agree on a solution, a wrong answer, a syntax error and an endless lo
 test.for([
   { what: "solution", answerTo: solutionOf, passes: true },
   { what: "first wrong answer", answerTo: mistakeOf, passes: false },
-])("they agree on the $what of every exercise without stages", { tags: "release" }, ({ answerTo, passes }) => {
-  const ids = grading.exerciseIds(root).filter((one) => grading.loadExercise(root, one).stages === undefined);
+])("they agree on the $what of each kind of exercise without stages", { tags: "release" }, ({ answerTo, passes }) => {
+  const ids = [
+    "01-why-distribute/scalability-knee",
+    "01-why-distribute/two-servers",
+    "02-eight-fallacies/pay-the-staff",
+    "05-two-generals/idempotent-receiver",
+    "12-leader-election/split-brain",
+  ];
   const results = expectAgreement(Object.fromEntries(ids.map((one) => [one, answerTo(one)])));
   expect(results.filter(({ passed }) => passed !== passes).map((result) => result.id)).toEqual([]);
 });

@@ -12,7 +12,7 @@ describe.each([
   ["in the page", inOwnProcess],
   ["in the terminal", inOwnProcess],
   ["in a cell", everywhere],
-  ["on a site", everywhere],
+  ["on a site", [...everywhere, "endless recursion"]],
 ])("%s", (place, names) => {
   testHostileAnswers(
     place,

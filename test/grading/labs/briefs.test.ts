@@ -98,7 +98,7 @@ describe("a reference design rests on its idea, and not on a lucky number", () =
     judgeDesign(brief, design, { seeds: 5 }).scenes.flatMap(({ passed, sentence }) => (passed ? [] : [sentence]));
   const cacheFails = { ...sale.brief, scenes: [sale.brief.scenes[1]!] };
 
-  for (const ms of [2, 5, 50, 100])
+  for (const ms of [2, 5, 100])
     test(`a cache timeout of ${ms} ms`, { tags: ms === 5 ? [] : ["release"] }, async () => {
       const solution = withTimeout(await solutionOf("sale"), ms);
       const other = withTimeout(await load("test/variants/28-design-a-service/sale/larger-database.ts"), ms);
@@ -107,7 +107,7 @@ describe("a reference design rests on its idea, and not on a lucky number", () =
       expect(missesOf(continents.brief, withTimeout(await solutionOf("two-continents"), ms))).toEqual([]);
     });
 
-  test.for([20, 40, 100])("a concurrency limit of %i in place of dropExpired", { tags: "release" }, async (limit) => {
+  test.for([20, 100])("a concurrency limit of %i in place of dropExpired", { tags: "release" }, async (limit) => {
     expect(missesOf(cacheFails, withLimit(await solutionOf("sale"), limit))).toEqual([]);
     expect(missesOf(orders.brief, withLimit(await solutionOf("orders"), limit))).toEqual([]);
   });

@@ -72,10 +72,12 @@ test("the shards' first stage reports a move, a swap and a return separately", {
   expect(evidence!.situation).toBe("a shard moves and returns");
 });
 
+/** `npm run mutants` passes all variants. Only those of the challenges are quick enough to judge again. */
+const quickVariantsOf = (id: string): readonly string[] => (id.startsWith("25-") ? variantsOf(root, id) : []);
 const rightAnswers = grading
   .exerciseIds(root)
   .filter((id) => /^2[4-7]-/.test(id))
-  .flatMap((id) => [grading.exerciseFiles(root, id).solution, ...variantsOf(root, id)].map((path) => ({ id, path })));
+  .flatMap((id) => [grading.exerciseFiles(root, id).solution, ...quickVariantsOf(id)].map((path) => ({ id, path })));
 
 for (const { id, path } of rightAnswers) {
   const tags = path.endsWith("counter.ts") ? "long" : "release";

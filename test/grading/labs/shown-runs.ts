@@ -20,20 +20,18 @@ export const solutionOf = (id: string): string => readFileSync(grading.exerciseF
 export const check = (id: string, source: string) =>
   grading.checkFile({ root, id, source, types: false, isQuick: true });
 
-export const labs = grading
-  .exerciseIds(root)
-  .filter((id) =>
-    /grading\.(?:lab|challenge)\(|repairExercise/.test(readFileSync(grading.exerciseFiles(root, id).checks, "utf8")),
-  );
 const sample = ["asks-all", "timer-reset-by-any-message"];
 
 /** These have a test file of their own, so that they run on a second core. */
 export const slowLabs = ["26-a-checkout/checkout", "27-shards-that-move/shards"];
 
-/** Registers a test for each wrong answer to a lab that is in the sample, or has its turn. */
+/** Registers a test for the first wrong answer that each check of a lab catches, and for those in the sample. */
 export function testShownRuns(id: string): void {
   const { mutants } = readMutants(root, id);
-  for (const { name, source } of mutants)
+  const chosen = mutants.filter(
+    (mutant) => sample.includes(mutant.name) || mutant === mutants.find(({ caughtBy }) => caughtBy === mutant.caughtBy),
+  );
+  for (const { name, source } of chosen)
     test(`${id}: the run shown for ${name}`, { ...sampledIf(sample.includes(name)), timeout: 600_000 }, async () => {
       const quick = await check(id, source);
       const { checks } = quick.passed ? await grading.checkFile({ root, id, source, types: false }) : quick;

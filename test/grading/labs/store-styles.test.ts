@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { judgeStage } from "../../../lib/labs/judge/stage";
+import { judgeStage, judgeSteps } from "../../../lib/labs/judge/stage";
 import { mistakes } from "./store-mistakes";
-import { numbersOf, plans, serversOf, verdictsOf } from "./store-steps";
+import { numbersOf, plans, serversOf, steps } from "./store-steps";
 import { id, root, solutionText } from "./stores";
 
 const withoutNoOp = readFileSync(join(root, "test/variants", id, "raft-without-no-op.ts"), "utf8");
@@ -41,7 +41,9 @@ test.each(cases.filter(({ step }) => step !== undefined))(
   "$style a no-op, step $step fails if $name",
   { tags: "release" },
   ({ step, failsEarlier, source, changes }) => {
-    const failed = numbersOf("failed", verdictsOf(source, ...changes));
+    const servers = serversOf(source, ...changes);
+    const verdicts = plans.slice(0, steps[step! - 1]!.stage).flatMap((plan) => judgeSteps(plan, servers));
+    const failed = numbersOf("failed", verdicts);
     expect(failsEarlier ? failed : failed.slice(0, 1)).toContain(step);
   },
 );

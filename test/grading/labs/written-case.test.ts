@@ -3,7 +3,8 @@ import { readFileSync } from "node:fs";
 import { grading } from "distlab";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { readMutant } from "../../../app/grade/mutants/read";
-import { check, labs, load, slowLabs, solutionOf, testShownRuns } from "./shown-runs";
+import { labs } from "./lab-ids";
+import { check, load, slowLabs, solutionOf, testShownRuns } from "./shown-runs";
 import { root } from "./stores";
 
 const runCase = (code: string, answer: object): void => new Function("answer", "grading", code)(answer, grading);

@@ -1,4 +1,4 @@
-/** Nemesis runs: Raft survives them; a Raft that commits before a majority has saved does not. */
+/** Raft survives a nemesis run. The job `nemesis-broken` shows that such a run catches a broken Raft. */
 // @module-tag release
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -36,20 +36,6 @@ test("Raft is linearizable and loses nothing that it acknowledged, whatever happ
   expect(judgement.acknowledged).toBeGreaterThan(100);
   expect(faultCounts.crash + faultCounts.pause + faultCounts.partition + faultCounts.isolate).toBeGreaterThan(2);
 }, 120_000);
-
-test("the same run catches a Raft that commits before a majority has saved", async () => {
-  // Seeds that often leave the leader with a minority. One of them may be lucky all the same.
-  const isolations = (seed: number): number =>
-    nemesisPlan(seed, 6, ["A", "B", "C", "D", "E"]).filter(({ fault: blow }) => blow.kind === "isolate").length;
-  const seeds = Array.from({ length: 300 }, (_, index) => index + 1).filter((seed) => isolations(seed) >= 3);
-  let caught = false;
-  for (const seed of seeds.slice(0, 8)) {
-    const { judgement } = await run("raft-commits-early", seed, 6);
-    caught = judgement.verdict.verdict === "violation" || judgement.lostEntries.length > 0;
-    if (caught) break;
-  }
-  expect(caught).toBe(true);
-}, 180_000);
 
 test("the same seed plans the same blows, another seed others, and all of them end within the run", () => {
   const nodes = ["A", "B", "C", "D", "E"];

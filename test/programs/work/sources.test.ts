@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
 import { describeOlderMerges } from "../../../app/work/disk/update/older-merges";
 import { commandLine } from "../cli/fakes";
+import { disableGitMaintenance } from "./git-maintenance";
 import { git, write } from "./term/teacher";
 
 let top: string;
@@ -23,6 +24,7 @@ async function update(...args: string[]): Promise<string> {
   return (error + out).replaceAll(top, "~");
 }
 
+beforeEach(disableGitMaintenance);
 beforeEach(() => {
   top = realpathSync(mkdtempSync(join(tmpdir(), "distlab-sources-")));
   run(".", "init -q course");

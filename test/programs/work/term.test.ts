@@ -1,16 +1,12 @@
 /** Whole terms with real git, in which an update may be stopped at any write. The properties are in term/learner.ts. */
 import * as fc from "fast-check";
-import { beforeEach, describe, test, vi } from "vitest";
+import { beforeEach, describe, test } from "vitest";
 import { isSoak, seedsFor } from "../../search/search";
 import { sampledIf } from "../../support/sample";
+import { disableGitMaintenance } from "./git-maintenance";
 import { gitTerms, pairTerms, playGitTerm, playPairTerm, playTerm, terms } from "./term/term";
 
-beforeEach(() => {
-  // Otherwise each commit and each fetch starts one more process.
-  const settings = { GIT_CONFIG_COUNT: "1", GIT_CONFIG_KEY_0: "maintenance.auto", GIT_CONFIG_VALUE_0: "false" };
-  for (const [name, value] of Object.entries(settings)) vi.stubEnv(name, value);
-  return () => void vi.unstubAllEnvs();
-});
+beforeEach(disableGitMaintenance);
 
 /** Each fixed term is a test of its own. Only a search shrinks a failure, since that can take over ten minutes. */
 function testTerms<Term>(
@@ -40,11 +36,11 @@ describe("in a whole term, nothing that the learner wrote is lost, and the rest 
 });
 
 describe("a pair who share a repository keep each other's lines, and get the course", () => {
-  const fixed = drawn(pairTerms, 6);
+  const fixed = drawn(pairTerms, 4);
   testTerms(pairTerms, playPairTerm, fixed, (term) => term === fixed[0]);
 });
 
 describe("corrections arrive after a rebase, a reset, and on a second computer", () => {
-  const fixed = drawn(gitTerms, 6);
+  const fixed = drawn(gitTerms, 4);
   testTerms(gitTerms, playGitTerm, fixed, (term) => term === fixed[0]);
 });

@@ -7,6 +7,7 @@ import { beforeEach, expect, test } from "vitest";
 import { parseChapter } from "../../../app/work/disk/chapter-file";
 import { updateCourse } from "../../../app/work/disk/unfinished-update";
 import type { Source } from "../../../app/work/disk/update/source";
+import { disableGitMaintenance } from "./git-maintenance";
 import { write } from "./term/teacher";
 
 let top: string;
@@ -38,6 +39,7 @@ function chapter({ source = "f();\ng();\nh();", why = "old", right = "yes", minu
   return JSON.stringify({ nbformat: 4, nbformat_minor: 5, metadata: { distlab: { id: "01-a", minutes } }, cells });
 }
 
+beforeEach(disableGitMaintenance);
 beforeEach(() => {
   top = realpathSync(mkdtempSync(join(tmpdir(), "distlab-clones-")));
   mkdirSync(join(top, "course"));

@@ -1,5 +1,5 @@
 /**
- * For every file that a chapter's page loads: if the browser does not get it, the page either works without it or says
+ * For every part that a chapter's page loads: if the browser does not get it, the page either works without it or says
  * what the reader can do.
  */
 // @module-tag release
@@ -78,8 +78,12 @@ test("a page without one of its files works, or says so", async () => {
   expect(whole.fails).toBeNull();
   const files = [...new Set(whole.loaded)].filter((path) => /\/parts\/.+\.(?:js|json|css)$/.test(path));
   expect(files.length).toBeGreaterThan(20);
+  // A missing chunk fails the named files that import it. Each of those has its own visit, so some chunks are enough.
+  const chunks = files.filter((path) => path.includes("/chunk-")).toSorted();
+  const named = files.filter((path) => !chunks.includes(path));
+  const someChunks = chunks.filter((_, index) => index % 5 === 0);
   const silent: string[] = [];
-  for (const file of files) {
+  for (const file of [...named, ...someChunks]) {
     // oxlint-disable-next-line no-await-in-loop -- each has the processor to itself
     const { fails, says } = await visit(file);
     if (fails !== null && !advice.test(says)) silent.push(`${file}: ${fails}; ${says}`);

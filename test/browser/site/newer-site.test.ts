@@ -28,7 +28,7 @@ function rewrite(path: string, before: string, after: string): void {
   writeFileSync(file, text.replace(before, after));
 }
 
-/** The course with another text, another page and another kernel. Its command builds it first. */
+/** The course with another text, another page and another kernel. Its command first rebuilds what has changed. */
 function makeNewerCourse(): void {
   for (const name of [
     "app",
@@ -40,8 +40,7 @@ function makeNewerCourse(): void {
     "package-lock.json",
     "tsconfig.json",
   ]) {
-    const filter = (path: string): boolean => !path.startsWith(join(repository, name, "dist"));
-    cpSync(join(repository, name), join(newerCourse, name), { recursive: true, filter });
+    cpSync(join(repository, name), join(newerCourse, name), { recursive: true });
   }
   symlinkSync(join(repository, "node_modules"), join(newerCourse, "node_modules"));
   rewrite("notebooks/05-two-generals.ipynb", "## One row", "## One row, told anew");

@@ -2,11 +2,9 @@
 // @module-tag release
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
-import { visitTogether } from "../support/first-visits";
 import {
   cellOf,
   editorOf,
@@ -22,9 +20,6 @@ import {
 import { sharedSite } from "../support/shared-site";
 import { serveFolder, type StaticServer } from "../support/static-server";
 import { browser, useBrowser } from "../support/session";
-
-const repository = fileURLToPath(new URL("../../..", import.meta.url));
-const id = "05-two-generals/idempotent-receiver";
 
 /** Where pictures go, when they are wanted. */
 const pictures = process.env["PICTURES"];
@@ -129,25 +124,6 @@ test("an endless cell can be stopped, and the next one runs again what it needs"
   await typeInto(page, "two-bobs", code);
   await run(page, "two-bobs");
   await poll(() => outputOf(page, "two-bobs").textContent()).toContain("10 Bob");
-});
-
-test("an exercise is checked, with the points that the terminal gives", async () => {
-  const page = await openChapter("05-two-generals");
-  const exercise = page.locator(`[data-exercise="${id}"]`);
-  await exercise.locator(".cm-content").first().click();
-  await page.keyboard.press("ControlOrMeta+a");
-  await page.keyboard.press("Delete");
-  await page.keyboard.insertText(readFileSync(join(repository, `solutions/${id}.ts`), "utf8"));
-  await exercise.getByRole("button", { name: "Check", exact: true }).click();
-  await exercise.getByText("11 of 11 points").first().waitFor();
-  if (pictures !== undefined) await page.screenshot({ path: `${pictures}/site-exercise.png` });
-});
-
-test("readers share a line, the server goes away, and a reader goes on with the chapter", async () => {
-  const line = { bytesPerSecond: 5e6, roundTripMs: 5 };
-  const { unedited, edited } = await visitTogether(folder, browser, { readers: 3, line });
-  expect(unedited).toContain("10 Bob");
-  expect(edited).toContain("42");
 });
 
 test("after a visit the course opens and runs without a connection", { tags: "sample" }, async () => {

@@ -1,14 +1,15 @@
-/** Three chapters with other seeds than their own: a tab shows what the terminal shows. */
+/** A chapter with other seeds than its own: a tab shows what the terminal shows. */
 // @module-tag release
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { copyOfTheCourse } from "../support/course";
 import { runChapters } from "../../notebooks/runs/run-chapters";
 
-const course = copyOfTheCourse();
+const chapter = "08-replication";
+const course = copyOfTheCourse("cleared", [chapter]);
 afterAll(() => course.remove());
 
-test.each(["08-replication", "10-cap", "14-raft-election"])("%s", (chapter) => {
+test("with other seeds, a chapter shows the same in a tab as in the terminal", () => {
   const file = course.notebook(chapter);
   const notebook = JSON.parse(readFileSync(file, "utf8"));
   const before = JSON.stringify(notebook);

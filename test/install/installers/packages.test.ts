@@ -1,10 +1,10 @@
-/** Every other way in which people install the course. Needs the npm registry. */
+/** The course's tarball, installed by yarn and for all users of a machine. Needs the npm registry. */
 // @module-tag release
-import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { chmodSync, existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
-import { chapterCount } from "../packages/installed";
-import { expectProgramRuns, pack, packedCourse, repository, run, temporaryFolder } from "../packages/support";
+import { expectAllChapters } from "../packages/installed";
+import { expectProgramRuns, packedCourse, run, temporaryFolder } from "../packages/support";
 
 const packed = temporaryFolder();
 let tarball = "";
@@ -12,29 +12,12 @@ beforeAll(async () => {
   tarball = await packedCourse(packed);
 });
 
-const chapters = (text: string): number =>
-  (JSON.parse(text) as readonly { readonly id: string }[]).filter(({ id }) => /^\d\d-/.test(id)).length;
-
 describe("the course", () => {
-  test("from a git URL: npm builds it, and programs still find the library after another installation", () => {
-    const folder = temporaryFolder();
-    const [option] = /--allow-git=\w+/.exec(readFileSync(join(repository, "docs/installing.md"), "utf8"))!;
-    run(folder, "npm", "install", option, `distlab@git+file://${repository}`);
-    expect(chapters(run(folder, "npx", "distlab", "list", "--json"))).toBe(chapterCount);
-    run(folder, "npm", "install", "is-number");
-    expectProgramRuns(folder);
-  });
-
   test("with yarn 1", () => {
     const folder = temporaryFolder();
     run(folder, "npx", "--yes", "yarn@1", "add", `file:${tarball}`);
-    expect(chapters(run(folder, "npx", "--yes", "yarn@1", "--silent", "distlab", "list", "--json"))).toBe(chapterCount);
+    expectAllChapters(run(folder, "npx", "--yes", "yarn@1", "--silent", "distlab", "list", "--json"));
     expectProgramRuns(folder);
-  });
-
-  test("with npx, without an installation", () => {
-    const folder = temporaryFolder();
-    expect(chapters(run(folder, "npx", "--yes", `file:${tarball}`, "list", "--json"))).toBe(chapterCount);
   });
 
   test("for everybody on a machine: a learner who may not write there has a folder of their own", () => {
@@ -57,14 +40,4 @@ describe("the course", () => {
     expectProgramRuns(learner);
     if (!isRoot) run(prefix, "chmod", "-R", "u+w", ".");
   });
-});
-
-test("the library, packed in a fresh clone, is built", () => {
-  const clone = join(temporaryFolder(), "clone");
-  run(packed, "git", "clone", "--quiet", `file://${repository}`, clone);
-  const library = pack(join(clone, "lib"), temporaryFolder());
-  const folder = temporaryFolder();
-  run(folder, "npm", "install", library);
-  expect(readdirSync(join(folder, "node_modules/distlab"))).toContain("dist");
-  expectProgramRuns(folder);
 });

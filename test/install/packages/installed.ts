@@ -18,7 +18,13 @@ const chapter = "05-two-generals";
 const exercise = `${chapter}/idempotent-receiver`;
 
 /** How many chapters an installed course must list. */
-export const chapterCount = readdirSync(join(repository, "notebooks")).filter((name) => /^\d\d-/.test(name)).length;
+const chapterCount = readdirSync(join(repository, "notebooks")).filter((name) => /^\d\d-/.test(name)).length;
+
+/** @param json what `distlab list --json` has printed */
+export function expectAllChapters(json: string): void {
+  const listed = JSON.parse(json) as { readonly id: string }[];
+  expect(listed.filter(({ id }) => /^\d\d-/.test(id))).toHaveLength(chapterCount);
+}
 
 export interface Manager {
   /** Installs a tarball in a folder. */
@@ -84,8 +90,7 @@ function expectRightAnswer({ distlab }: Installed): void {
 export function testCommands(there: () => Installed): void {
   test("the commands answer, a notebook runs, an answer is checked, and the page is served", async () => {
     const { folder, course, distlab } = there();
-    const listed = JSON.parse(distlab("list", "--json")) as { readonly id: string }[];
-    expect(listed.filter(({ id }) => /^\d\d-/.test(id))).toHaveLength(chapterCount);
+    expectAllChapters(distlab("list", "--json"));
     expect(JSON.parse(distlab("run", "q-canary", "--json"))).toMatchObject([{ ok: true, failed: 0 }]);
     const server = await start(folder, process.execPath, join(course, "app/bin/distlab.mjs"));
     expect((await server.ask("GET", "/")).status).toBe(200);

@@ -1,0 +1,26 @@
+/** Packages that are built from the last commit. Needs the npm registry. */
+// @module-tag release
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { expectAllChapters } from "../packages/installed";
+import { expectProgramRuns, pack, repository, run, temporaryFolder } from "../packages/support";
+
+test("the course from a git URL: npm builds it, and programs still find the library after another installation", () => {
+  const folder = temporaryFolder();
+  const [option] = /--allow-git=\w+/.exec(readFileSync(join(repository, "docs/installing.md"), "utf8"))!;
+  run(folder, "npm", "install", option, `distlab@git+file://${repository}`);
+  expectAllChapters(run(folder, "npx", "distlab", "list", "--json"));
+  run(folder, "npm", "install", "is-number");
+  expectProgramRuns(folder);
+});
+
+test("the library, packed in a fresh clone, is built", () => {
+  const clone = join(temporaryFolder(), "clone");
+  run(repository, "git", "clone", "--quiet", `file://${repository}`, clone);
+  const library = pack(join(clone, "lib"), temporaryFolder());
+  const folder = temporaryFolder();
+  run(folder, "npm", "install", library);
+  expect(readdirSync(join(folder, "node_modules/distlab"))).toContain("dist");
+  expectProgramRuns(folder);
+});

@@ -18,10 +18,12 @@ interface Suite {
 }
 
 const scoring = [
-  "answers/{cases,exhaustive,generated,measure,points,predict,pure,score,stages,system,unjudged}",
-  "class/{contents,feedback,formats,frequent-mistakes,scores,similar,written-points}",
+  "answers/{cases,exhaustive,generated,measure,predict,pure,reason,score,stages,system,unjudged}",
+  "answers/{points,points-by-kind,recorded-points}",
+  "class/{batch-scores,contents,feedback,formats,frequent-mistakes,scores,similar,written-points}",
   "class/roster/*",
-  "class/submissions/{cells,from-a-site,names,read,times}",
+  "class/submissions/{cells,from-a-site,names,read,support-files,times}",
+  "labs/{earned-points,verdicts}",
 ];
 const savedWork = [
   "work/!(make-samples|sources|term|unusual-clones)",

@@ -57,21 +57,23 @@ test("a cell that was run gets the course's new metadata, such as a prediction's
   expect([cell!.metadata, cell!.outputs.length]).toEqual([{ ...right, tags: ["mine"] }, 1]);
 });
 
-test.each(["clone", "archive"] as const)(
-  "%s: an old chapter that was saved over the new one stays until it is reset",
-  async (kind) => {
-    const { folder, update } = await copyBeforeCorrection(kind);
-    addNote(chapterIn(folder), "mine");
-    const tab = readFileSync(chapterIn(folder), "utf8");
-    await update();
-    write(chapterIn(folder), tab);
-    expect([(await update()).changed, readFileSync(chapterIn(folder), "utf8")]).toEqual([0, tab]);
-    await resetChapter(foldersOf(folder), name);
-    expect(sourcesAt(chapterIn(folder))).toEqual(corrected);
-  },
-);
+for (const kind of ["clone", "archive"] as const)
+  test(
+    `${kind}: an old chapter that was saved over the new one stays until it is reset`,
+    { tags: kind === "archive" ? ["long"] : [] },
+    async () => {
+      const { folder, update } = await copyBeforeCorrection(kind);
+      addNote(chapterIn(folder), "mine");
+      const tab = readFileSync(chapterIn(folder), "utf8");
+      await update();
+      write(chapterIn(folder), tab);
+      expect([(await update()).changed, readFileSync(chapterIn(folder), "utf8")]).toEqual([0, tab]);
+      await resetChapter(foldersOf(folder), name);
+      expect(sourcesAt(chapterIn(folder))).toEqual(corrected);
+    },
+  );
 
-test("a learner who has made one of the corrections by hand gets the others", async () => {
+test("a learner who has made one of the corrections by hand gets the others", { tags: "long" }, async () => {
   const { folder, update } = await copyBeforeCorrection("clone");
   write(chapterIn(folder), readFileSync(chapterIn(folder), "utf8").replace("intro 0", "intro 1"));
   addNote(chapterIn(folder), "mine");
@@ -79,23 +81,25 @@ test("a learner who has made one of the corrections by hand gets the others", as
   expect(sourcesAt(chapterIn(folder)).toSorted()).toEqual([...corrected, "mine"].toSorted());
 });
 
-test.each(["own repository", "archive"] as const)(
-  "%s: after two updates, a chapter's original is the teacher's newest",
-  async (kind) => {
-    const { folder, teacher, update } = await copyBeforeCorrection(kind);
-    await update();
-    teacher.change("add cell", 0);
-    await teacher.publish("commit");
-    await update();
-    addNote(chapterIn(folder), "mine");
-    expect(await readOriginalText(foldersOf(folder), name)).toBe(readFileSync(chapterIn(teacher.repository), "utf8"));
-    const { backupPath } = (await resetChapter(foldersOf(folder), name))!;
-    expect([sourcesAt(chapterIn(folder)), sourcesAt(join(folder, backupPath!))]).toEqual([
-      [...corrected, "new 3"],
-      [...corrected, "new 3", "mine"],
-    ]);
-  },
-);
+for (const kind of ["own repository", "archive"] as const)
+  test(
+    `${kind}: after two updates, a chapter's original is the teacher's newest`,
+    { tags: kind === "archive" ? ["long"] : [] },
+    async () => {
+      const { folder, teacher, update } = await copyBeforeCorrection(kind);
+      await update();
+      teacher.change("add cell", 0);
+      await teacher.publish("commit");
+      await update();
+      addNote(chapterIn(folder), "mine");
+      expect(await readOriginalText(foldersOf(folder), name)).toBe(readFileSync(chapterIn(teacher.repository), "utf8"));
+      const { backupPath } = (await resetChapter(foldersOf(folder), name))!;
+      expect([sourcesAt(chapterIn(folder)), sourcesAt(join(folder, backupPath!))]).toEqual([
+        [...corrected, "new 3"],
+        [...corrected, "new 3", "mine"],
+      ]);
+    },
+  );
 
 test("an import brings the notes of both Jupyter and the page, in one chapter", async () => {
   const { folder, teacher } = await copyBeforeCorrection("clone");

@@ -99,14 +99,18 @@ test("the first matching rule alone is certain of a wrong owner in these classes
   expect(wrong).not.toEqual([]);
 });
 
-test.each([true, false])("a right first match stays, and gains a warning only if names overlap (%s)", (overlaps) => {
-  const property = fc.property(classes(overlaps), ({ csv, name, authors, others }) => {
-    const list = readRoster(Buffer.from(csv));
-    const { kind, people } = createOwnerFinder(list.people)(name);
-    fc.pre(kind === "known" && String(people.map((person) => person.name).toSorted()) === String(authors));
-    const { owners, isWarned } = outcomeOf(applyTeacherInputs, list, name, others);
-    expect(owners).toEqual(authors);
-    if (!overlaps) expect(isWarned).toBe(false);
-  });
-  fc.assert(property, { ...seeded, numRuns: 100 });
-});
+test.each([true, false])(
+  "a right first match stays, and gains a warning only if names overlap (%s)",
+  { tags: "long" },
+  (overlaps) => {
+    const property = fc.property(classes(overlaps), ({ csv, name, authors, others }) => {
+      const list = readRoster(Buffer.from(csv));
+      const { kind, people } = createOwnerFinder(list.people)(name);
+      fc.pre(kind === "known" && String(people.map((person) => person.name).toSorted()) === String(authors));
+      const { owners, isWarned } = outcomeOf(applyTeacherInputs, list, name, others);
+      expect(owners).toEqual(authors);
+      if (!overlaps) expect(isWarned).toBe(false);
+    });
+    fc.assert(property, { ...seeded, numRuns: 100 });
+  },
+);

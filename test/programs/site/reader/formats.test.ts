@@ -25,29 +25,38 @@ beforeEach(() => {
 const sample = async (format: number, name: string) =>
   (await import(`../../../formats/${format}/${name}.json`)).default;
 
-test.each(formatsFrom(2).flatMap((format) => ["browser", "file"].map((place) => ({ format, place }))))(
-  "a $place of format $format: answers, earlier versions, points, chapters, notebooks, progress and predictions",
-  async ({ format, place }) => {
-    const work = await sample(format, "distlab-work");
-    keepFiles(place === "browser" ? { files: work.files } : {});
-    const reader = await newReader();
-    if (place === "file") expect((await reader.importWorkText(JSON.stringify(work))).damaged).toEqual([]);
-    const file = await reader.loadExercise(id);
-    expect(file).toMatchObject({ content: "export const second = 2;\n", pristine: false, keptCount: 1 });
-    expect((await reader.answerBackups(id)).map(({ content }) => content)).toEqual(["export const first = 1;\n"]);
-    const state = await reader.exerciseState(id);
-    expect(state).toMatchObject({ best: 10, passed: true, hints: ["Look."], last: { version: file.version } });
-    expect(await reader.predictions()).toMatchObject([{ id: "05-two-generals/x", answer: "never", confidence: 0.8 }]);
-    const { map } = await reader.loadMap();
-    expect(map.chapters.map((chapter) => [chapter.id, chapter.progress?.cell])).toEqual([
-      ["05-two-generals", "second"],
-      ["my-notes", undefined],
-    ]);
-    const { content } = (await reader.loadNotebook(path, true)) as { content: unknown };
-    const sources = readNotebook(content).cells.map(({ source }) => source);
-    expect(sources).toEqual(["# Two generals", "1 + 1 // mine", "2 + 3"]);
-  },
-);
+/** The formats since `first`. The oldest and the newest are among the quick tests. */
+const taggedFormatsFrom = (first: number) =>
+  formatsFrom(first).map((format, index, all) => ({
+    format,
+    tags: index === 0 || index === all.length - 1 ? [] : ["long"],
+  }));
+
+for (const { format, tags } of taggedFormatsFrom(2))
+  test.each(["browser", "file"])(
+    `a %s of format ${format}: answers, earlier versions, points, chapters, notebooks, progress and predictions`,
+    { tags },
+    async (place) => {
+      const work = await sample(format, "distlab-work");
+      keepFiles(place === "browser" ? { files: work.files } : {});
+      const reader = await newReader();
+      if (place === "file") expect((await reader.importWorkText(JSON.stringify(work))).damaged).toEqual([]);
+      const file = await reader.loadExercise(id);
+      expect(file).toMatchObject({ content: "export const second = 2;\n", pristine: false, keptCount: 1 });
+      expect((await reader.answerBackups(id)).map(({ content }) => content)).toEqual(["export const first = 1;\n"]);
+      const state = await reader.exerciseState(id);
+      expect(state).toMatchObject({ best: 10, passed: true, hints: ["Look."], last: { version: file.version } });
+      expect(await reader.predictions()).toMatchObject([{ id: "05-two-generals/x", answer: "never", confidence: 0.8 }]);
+      const { map } = await reader.loadMap();
+      expect(map.chapters.map((chapter) => [chapter.id, chapter.progress?.cell])).toEqual([
+        ["05-two-generals", "second"],
+        ["my-notes", undefined],
+      ]);
+      const { content } = (await reader.loadNotebook(path, true)) as { content: unknown };
+      const sources = readNotebook(content).cells.map(({ source }) => source);
+      expect(sources).toEqual(["# Two generals", "1 + 1 // mine", "2 + 3"]);
+    },
+  );
 
 /** The ids of the current and the finished steps of "One evening", and the reading position in the chapter. */
 async function places() {
@@ -58,9 +67,8 @@ async function places() {
   return [steps, loadReadingPosition("05-two-generals", null)?.cell];
 }
 
-test.each(formatsFrom(5))(
-  "the route and the position of format %i stay, and travel in a saved file",
-  async (format) => {
+for (const { format, tags } of taggedFormatsFrom(5))
+  test(`the route and the position of format ${format} stay, and travel in a saved file`, { tags }, async () => {
     keepFiles({ files: (await sample(format, "distlab-work")).files });
     const results = { [`distlab:seen:${path}`]: "which code produced each result" };
     Object.assign(localStorage, await sample(format, "places"), results);
@@ -75,8 +83,7 @@ test.each(formatsFrom(5))(
     expect(await places()).toEqual(expected);
     expect({ ...localStorage }).toMatchObject(results);
     expect(localStorage.getItem("distlab:evening")).not.toMatch(/\d/);
-  },
-);
+  });
 
 test.each(formatsFrom(7))("the practice and the prevented failures of format %i stay", async (format) => {
   keepFiles();

@@ -1,0 +1,419 @@
+/** Each command and each request of the page that could replace or delete a person's file keeps it, or backs it up. */
+import { existsSync, readFileSync, utimesSync } from "node:fs";
+import { join } from "node:path";
+import { beforeEach, describe, expect, test } from "vitest";
+import { writeNotebook } from "../../../app/cli/user-file/notebook";
+import { Checkout } from "../../../app/course/git";
+import { writeHandout } from "../../../app/grade/portable/handout";
+import { Contents } from "../../../app/server/contents";
+import { CoursePaths } from "../../../app/server/paths";
+import { prepareAnswers } from "../../../app/work/disk/answers";
+import { ChapterCopies } from "../../../app/work/disk/chapter-copies";
+import { backUpContent, digest, listFilesBelow, removeTemporaryFiles } from "../../../app/work/disk/files";
+import { openLearnersWork } from "../../../app/work/disk/grader";
+import { replaceHandoutFiles } from "../../../app/work/disk/handout-files";
+import { importLearnerWork } from "../../../app/work/disk/import-work";
+import { backUpAndReadOriginal } from "../../../app/work/disk/original-chapter";
+import { replaceFile } from "../../../app/work/disk/replace";
+import { updateCourse } from "../../../app/work/disk/unfinished-update";
+import { unpackWork } from "../../../app/work/disk/unpack-work";
+import { applyChanges } from "../../../app/work/disk/update/apply";
+import { compareWithSource, restoreFiles } from "../../../app/work/disk/update/compare";
+import { baseOf } from "../../../app/work/disk/update/merge-file";
+import { unmergeable } from "../../../app/work/disk/update/partners";
+import { commandLine, FakeKernel } from "../cli/fakes";
+import { git, write as writeAt } from "./term/teacher";
+
+const answer = "exercises/01-a/one.ts";
+const chapter = "notebooks/01-a.ipynb";
+const chapters = { "01-a": "---\nid: 01-a\n---\n%% ts one\nprint 1\n" };
+
+let line: ReturnType<typeof commandLine>;
+beforeEach(() => {
+  line = commandLine({ chapters });
+});
+
+const at = (path: string): string => join(line.root, path);
+const folders = () => ({ course: line.root, learner: line.root });
+const read = (path: string): string | null => (existsSync(at(path)) ? readFileSync(at(path), "utf8") : null);
+const write = (path: string, text: string): void => writeAt(at(path), text);
+const backups = async (folder = "."): Promise<(string | null)[]> =>
+  (await listFilesBelow(line.root, `${folder}/.distlab/kept`)).map(read);
+const bytesOf = (text: string | null): Buffer | null => (text === null ? null : Buffer.from(text));
+const say = (): void => {};
+
+function commit(files: Record<string, string>): string {
+  if (!existsSync(at(".git"))) git(line.root, "init", "-q");
+  for (const [path, text] of Object.entries(files)) write(path, text);
+  git(line.root, "add", ...Object.keys(files));
+  git(line.root, "commit", "-qm", "A version");
+  return git(line.root, "rev-parse", "HEAD");
+}
+
+describe("the server", () => {
+  const path = "notebooks/untitled.txt";
+  const contents = (): Contents => new Contents(new CoursePaths(line.root));
+  const request = (content: string, base?: string | null) => ({ type: "file", format: "text", content, base });
+  beforeEach(() => write(path, "mine"));
+
+  test.each([digest("older"), null])("refuses a save that is based on the version %s", async (base) => {
+    await expect(contents().save(path, request("new", base))).rejects.toThrow("changed in another place");
+    expect(read(path)).toBe("mine");
+  });
+
+  test("keeps the first text as a checkpoint, and backs up what that checkpoint replaces", async () => {
+    await contents().save(path, request("second", digest("mine")));
+    await contents().save(path, request("third"));
+    await contents().restoreCheckpoint(path, "checkpoint");
+    expect(read(path)).toBe("mine");
+    expect(await backups()).toEqual(["third"]);
+  });
+
+  test("backs up a file that it deletes, and does not save an edit of it", async () => {
+    await contents().delete(path);
+    expect(await backups()).toEqual(["mine"]);
+    await expect(contents().save(path, request("new", digest("mine")))).rejects.toThrow("the file is gone");
+  });
+
+  test("does not delete a folder with a file", async () => {
+    write(answer, "mine");
+    await expect(contents().delete("exercises/01-a")).rejects.toThrow("is not empty");
+  });
+
+  test("does not rename, copy or create a file over another", async () => {
+    write("exercises/untitled.txt", "other");
+    await expect(contents().rename("exercises/untitled.txt", path)).rejects.toThrow("exists already");
+    await contents().copy("exercises/untitled.txt", "notebooks");
+    await contents().newUntitled("notebooks", "file", ".txt");
+    expect(read(path)).toBe("mine");
+  });
+
+  test("replaces a file only after an upload's last part", async () => {
+    await contents().saveChunk(path, 1, request("abandoned"));
+    await contents().saveChunk(path, 1, request("a"));
+    await contents().saveChunk(path, 2, request("b"));
+    expect(read(path)).toBe("mine");
+    await contents().saveChunk(path, -1, request("c"));
+    expect(read(path)).toBe("abc");
+  });
+
+  test("removes only its own temporary files", async () => {
+    const paths = [".distlab-0123456789ab.tmp", ".distlab-notes.tmp", "a.tmp"].map((name) => `notebooks/${name}`);
+    for (const file of paths) write(file, "text");
+    await removeTemporaryFiles(line.root);
+    expect(paths.map(read)).toEqual([null, "text", "text"]);
+  });
+});
+
+test("each different text of a file gets one backup", async () => {
+  for (const [ms, text] of ["a", "b", "a"].entries())
+    await backUpContent(line.root, answer, Buffer.from(text), new Date(ms));
+  expect(await backups()).toEqual(["a", "b"]);
+});
+
+test("a folder in a file's place stays", async () => {
+  write("notes/a", "mine");
+  expect(await replaceFile(line.root, "notes", { content: null, isCourses: () => true })).toBe("kept");
+});
+
+describe("an update", () => {
+  test.each([
+    ["replaces an unedited answer", answer, "old", "new", "new", []],
+    ["keeps an edited answer", answer, "mine", "new", "mine", []],
+    ["keeps the answer to a removed exercise", answer, "mine", null, "mine", []],
+    ["removes an unedited file", "a.md", "old", null, null, []],
+    ["keeps an edited file that the course has removed", "a.md", "mine", null, "mine", []],
+    ["leaves a deleted file deleted", "a.md", null, "new", null, []],
+    ["backs up an edited program that it removes", "lib/a.ts", "mine", null, null, ["mine"]],
+    ["backs up an edited lock file that it replaces", "package-lock.json", "mine", "new", "new", ["mine"]],
+  ])("%s", async (_claim, path, mine, theirs, expected, expectedBackups) => {
+    write(`test/${answer}`, "old");
+    if (mine !== null) write(path, mine);
+    await applyChanges(line.root, [{ path, base: baseOf(bytesOf("old")), content: bytesOf(theirs), mode: 0o644 }], say);
+    expect(read(path)).toBe(expected);
+    expect(await backups()).toEqual(expectedBackups);
+  });
+
+  test("keeps a person's file that has the name of a new one", async () => {
+    write("a.md", "mine");
+    await applyChanges(line.root, [{ path: "a.md", base: null, content: bytesOf("new"), mode: 0o644 }], say);
+    expect(read("a.md")).toBe("mine");
+    expect(read(".distlab/originals/a.md")).toBe("new");
+  });
+
+  test.each([true, false])("backs up an answer that the source has reset (shared: %s)", async (isShared) => {
+    write(`test/${answer}`, "stub");
+    write(answer, "ours");
+    const change = { path: answer, base: baseOf(bytesOf("ours")), content: bytesOf("stub"), mode: 0o644 };
+    await applyChanges(line.root, [{ ...change, isShared, isStub: true }], say);
+    expect(await backups()).toEqual(["ours"]);
+  });
+
+  test("keeps a tag that a person has given to a cell", async () => {
+    const old = read(chapter)!;
+    const notebook = JSON.parse(old);
+    notebook.cells[0].metadata.tags = ["mine"];
+    write(chapter, JSON.stringify(notebook));
+    const content = bytesOf(old.replace("print 1", "print 2"));
+    await applyChanges(line.root, [{ path: chapter, base: baseOf(bytesOf(old)), content, mode: 0o644 }], say);
+    expect(JSON.parse(read(chapter)!).cells).toMatchObject([{ source: ["print 2"], metadata: { tags: ["mine"] } }]);
+  });
+
+  test("leaves a partner's change to git if it conflicts with the folder, the index or the last commit", async () => {
+    commit({ committed: "mine", edited: "old", staged: "old", unedited: "old" });
+    write("committed", "old");
+    write("staged", "mine");
+    git(line.root, "add", "committed", "staged");
+    write("staged", "old");
+    write("edited", "mine");
+    write(".distlab/update/journal.json", "{}");
+    const change = { base: baseOf(bytesOf("old")), content: bytesOf("theirs"), mode: 0o644, isShared: true };
+    const changes = ["committed", "edited", "staged", "unedited"].map((path) => ({ ...change, path }));
+    expect(await unmergeable(new Checkout(line.root), changes)).toEqual(["edited", "staged", "committed"]);
+  });
+
+  test("does not start while another one runs", async () => {
+    write(".distlab/update/journal.json", JSON.stringify({ pid: process.ppid }));
+    await expect(updateCourse(line.root, null, say)).rejects.toThrow("another update of this course is running");
+  });
+
+  test("keeps a committed answer, and backs up a version that was only staged", async () => {
+    commit({ [answer]: "old", [`test/${answer}`]: "old", "lib/a.ts": "old" });
+    git(line.root, "clone", "-q", ".", "copy");
+    write(`copy/${answer}`, "mine");
+    git(at("copy"), "commit", "-qam", "My answer");
+    write("copy/lib/a.ts", "staged");
+    git(at("copy"), "add", "lib");
+    write("copy/lib/a.ts", "old");
+    commit({ [answer]: "new", [`test/${answer}`]: "new", "lib/a.ts": "new" });
+    await updateCourse(at("copy"), null, say);
+    expect(read(`copy/${answer}`)).toBe("mine");
+    expect(git(at("copy"), "show", `HEAD:${answer}`)).toBe("mine");
+    expect(await backups("copy")).toEqual(["staged"]);
+  });
+
+  test("that an earlier release left unfinished loses neither the moved answer nor a later one", async () => {
+    const from = commit({ [answer]: "stub" });
+    const repair = async (): Promise<void> => {
+      write(`.distlab/update/files/${answer}`, "moved");
+      write(".distlab/update/journal.json", JSON.stringify({ pid: process.pid, from, to: from, moved: [answer] }));
+      await expect(updateCourse(line.root, at("nowhere"), say)).rejects.toThrow("could not be updated");
+    };
+    await repair();
+    expect(read(answer)).toBe("moved");
+    write(answer, "later");
+    await repair();
+    expect(read(answer)).toBe("later");
+    expect(await backups()).toEqual(["moved"]);
+  });
+
+  test("with --restore backs up what it replaces, and replaces own work only by its own path", async () => {
+    const withCells = (...sources: string[]): string =>
+      JSON.stringify({
+        nbformat: 4,
+        metadata: {},
+        cells: sources.map((source, index) => ({ id: `c${index}`, cell_type: "markdown", metadata: {}, source })),
+      });
+    const ownWork = {
+      [answer]: "my answer",
+      "notebooks/02-edited.ipynb": withCells("new", "mine"),
+      "notebooks/03-outdated.ipynb": withCells("old", "mine"),
+      "notebooks/04-damaged.ipynb": "mine",
+      "notebooks/05-removed.ipynb": withCells("mine"),
+    };
+    const mine = { ...ownWork, "docs/a.md": "inside", "docs.md": "beside" };
+    for (const text of ["old", "new"])
+      commit(Object.fromEntries(Object.keys(mine).map((path) => [path, withCells(text)])));
+    git(line.root, "rm", "-q", "notebooks/05-removed.ipynb");
+    git(line.root, "commit", "-qm", "A removal");
+    for (const [path, text] of Object.entries(mine)) write(path, text);
+    write(".distlab/update/journal.json", "{}");
+    const differences = await compareWithSource(line.root, new Checkout(line.root), "HEAD");
+
+    await restoreFiles(line.root, differences, ["", "docs"], say);
+    expect(await backups()).toEqual(["inside"]);
+    await restoreFiles(line.root, differences, ["."], say);
+    expect(Object.keys(ownWork).map(read)).toEqual(Object.values(ownWork));
+    await restoreFiles(line.root, differences, [answer], say);
+    expect((await backups()).toSorted()).toEqual(["beside", "inside", "my answer"]);
+  });
+});
+
+test("an installed course renews only the answers that nobody has edited, and keeps the editor's rules", async () => {
+  const ids = ["01-a/earlier", "01-a/edited", "01-a/untouched"];
+  const install = async (stub: string): Promise<void> => {
+    for (const id of ids) write(`test/exercises/${id}.ts`, stub);
+    await prepareAnswers({ course: line.root, learner: at("mine") }, ids);
+  };
+  write("mine/exercises/01-a/earlier.ts", "mine");
+  write("mine/exercises/tsconfig.json", "my rules");
+  await install("old");
+  write("mine/exercises/01-a/edited.ts", "mine");
+  await install("new");
+  expect(ids.map((id) => read(`mine/exercises/${id}.ts`))).toEqual(["mine", "mine", "new"]);
+  expect(read("mine/exercises/tsconfig.json")).toBe("my rules");
+});
+
+test("a handout that is written again changes only its unedited files, and none in a dry run", async () => {
+  const paths = ["renewed", "edited", "removed", "edited and removed"];
+  const handOut = (names: readonly string[], text: string, isDryRun = false) => {
+    const files = names.map((path) => ({ path, bytes: Buffer.from(text), mode: 0o644 }));
+    return replaceHandoutFiles(line.root, files, undefined, isDryRun);
+  };
+  await handOut(paths, "old");
+  write("edited", "mine");
+  write("edited and removed", "mine");
+  await handOut(paths.slice(0, 2), "new", true);
+  expect(paths.map(read)).toEqual(["old", "mine", "old", "mine"]);
+  await handOut(paths.slice(0, 2), "new");
+  expect(paths.map(read)).toEqual(["new", "mine", null, "mine"]);
+});
+
+describe("an import", () => {
+  const copy = `.distlab/${chapter}`;
+
+  test.each([answer, ".distlab/author/01-a.txt"])("keeps %s if the other one is just as old", async (path) => {
+    write(path, "mine");
+    write(`other/${path}`, "theirs");
+    for (const file of [path, `other/${path}`]) utimesSync(at(file), 1000, 1000);
+    await importLearnerWork(at("other"), folders());
+    expect(read(path)).toBe("mine");
+    expect(await backups()).toEqual(["theirs"]);
+  });
+
+  test("of a browser's file goes by the time of the edit, not of the unpacking", async () => {
+    write(answer, "mine");
+    utimesSync(at(answer), 1000, 1000);
+    write("work.json", JSON.stringify({ distlabWork: 1, files: { [answer]: { text: "older", at: new Date(0) } } }));
+    await unpackWork(at("work.json"), async (folder) => void (await importLearnerWork(folder, folders())));
+    expect(read(answer)).toBe("mine");
+    expect(await backups()).toEqual(["older"]);
+  });
+
+  test("backs up an edited chapter that a newer one replaces", async () => {
+    write(`other/${chapter}`, read(chapter)!);
+    for (const folder of [".", "other"]) {
+      await new ChapterCopies({ course: at(folder), learner: at(folder) }).ensureCopy("01-a.ipynb");
+      write(`${folder}/${copy}`, read(chapter)!.replace("print 1", `print ${folder}`));
+    }
+    const mine = read(copy);
+    utimesSync(at(copy), 1000, 1000);
+    await importLearnerWork(at("other"), folders());
+    expect(read(copy)).toContain("print other");
+    expect(await backups()).toEqual([mine]);
+  });
+
+  test("brings the other copy's backups, and replaces none", async () => {
+    write(".distlab/kept/a.ts", "mine");
+    for (const name of ["a.ts", "b.ts"]) write(`other/.distlab/kept/${name}`, "theirs");
+    await importLearnerWork(at("other"), folders());
+    expect(await backups()).toEqual(["mine", "theirs"]);
+  });
+});
+
+describe("a reset", () => {
+  const otherAnswer = "exercises/02-b/two.ts";
+  const copy = `.distlab/${chapter}`;
+  const edited = (): string => read(chapter)!.replace("print 1", "print mine");
+  beforeEach(async () => {
+    for (const path of [answer, otherAnswer]) {
+      write(path, "mine");
+      write(`test/${path}`, "stub");
+      write(`test/${path.replace(".ts", ".checks.ts")}`, "");
+    }
+    await new ChapterCopies(folders()).ensureCopy("01-a.ipynb");
+    write(copy, edited());
+  });
+
+  test.each([
+    [[], ["mine", "mine"]],
+    [["01-a/one"], ["stub", "mine"]],
+    [["--all"], ["stub", "stub"]],
+  ])("of %j leaves the answers %j, and the chapter", async (args, answers) => {
+    await line.type("reset", ...args);
+    expect([answer, otherAnswer].map(read)).toEqual(answers);
+    expect(read(copy)).toBe(edited());
+  });
+
+  test("of a chapter backs up its text and its answer", async () => {
+    await line.type("reset", "01");
+    expect([copy, answer, otherAnswer].map(read)).toEqual([null, "stub", "mine"]);
+    expect(await backups()).toEqual(["mine", edited()]);
+  });
+
+  test("of a chapter's predictions backs them up, and leaves the others", async () => {
+    const { records } = openLearnersWork(folders());
+    for (const id of ["01-a/x", "02-b/x"]) await records.predict(id, { answer: "yes", confidence: 0.5 });
+    await line.type("reset", "01", "--predictions");
+    expect(await records.predictions()).toMatchObject([{ id: "02-b/x" }]);
+    expect(await backups()).toEqual([expect.stringContaining("01-a/x")]);
+  });
+
+  test("in the page backs up the chapter", async () => {
+    await backUpAndReadOriginal(folders(), "01-a.ipynb", new Date());
+    expect(await backups()).toEqual([edited()]);
+  });
+});
+
+describe("distlab run", () => {
+  test("writes a notebook only with --write", async () => {
+    const before = read(chapter);
+    await line.type("run", "01");
+    expect(read(chapter)).toBe(before);
+    await line.type("run", "01", "--write");
+    expect(read(chapter)).toContain("stdout");
+  });
+
+  test("writes nothing after a failure", async () => {
+    const failing = read(chapter)!.replace("print 1", "fail Error");
+    write(chapter, failing);
+    expect((await line.type("run", "01", "--write")).exitCode).toBe(1);
+    expect(read(chapter)).toBe(failing);
+  });
+
+  test("keeps what was saved during the run", async () => {
+    const startKernel = async (): Promise<FakeKernel> => {
+      write(chapter, "mine");
+      return new FakeKernel(() => {});
+    };
+    line = commandLine({ chapters, startKernel });
+    await line.type("run", "01", "--write");
+    expect(read(chapter)).toBe("mine");
+  });
+
+  test("keeps the notebook of a person's own protocol", async () => {
+    write("own/protocol.ts", "");
+    const create = () =>
+      writeNotebook(at("own/protocol.ts"), { canExplore: true, canSimulate: true, runExport: undefined });
+    await create();
+    const [notebook] = await listFilesBelow(line.root, "own/notebooks");
+    write(notebook!, "mine");
+    await create();
+    expect(read(notebook!)).toBe("mine");
+  });
+});
+
+describe("a folder with a person's file", () => {
+  beforeEach(() => write("mine/index.html", "mine"));
+
+  test.each([
+    [["new"], "is not an empty folder"],
+    [["site", "--out"], "do not belong to a distlab site"],
+  ])("is refused by %j", async (args, message) => {
+    expect((await line.type(...args, "mine")).error).toContain(message);
+    expect(read("mine/index.html")).toBe("mine");
+  });
+
+  test.each([
+    ["key.html", ["sheets", "retries"], "exists, with other contents"],
+    ["01-a.html", ["site", "--one-file", "01"], "is not a saved chapter"],
+  ])("keeps its %s from %j", async (name, args, message) => {
+    write(`mine/${name}`, "mine");
+    expect((await line.type(...args, "--out", "mine")).error).toContain(message);
+    expect(read(`mine/${name}`)).toBe("mine");
+  });
+
+  test("gets no handout", async () => {
+    await expect(writeHandout(line.root, at("mine"))).rejects.toThrow("is not empty");
+  });
+});

@@ -299,7 +299,7 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
       // The message may have arrived while its receiver was down.
       if (!nodes.includes(receiver) || receiver.bootedAt > sentAt || !timing.isPunctual(to)) continue;
       const hasCopy = this.duplicated.some((copy) => copy.from === from && copy.to === to);
-      addDeadline(sentAt, timing.latencyOf(from, to)[1] + (hasCopy ? timing.copyDelayOf(from, to) : 0));
+      addDeadline(sentAt, timing.latencyOf(from, to)[1] + (hasCopy ? (timing.copyDelayOf?.(from, to) ?? 0) : 0));
     }
     for (const { id, timers, timeout } of nodes) {
       if (timing.isPunctual(id)) for (const { since, range } of timers.values()) addDeadline(since, range[1]);

@@ -28,11 +28,11 @@ export interface Timing {
   /** Whether the node handles events without delay, and has a correct clock. */
   isPunctual(node: NodeId): boolean;
   /** How much longer messages may take on this link once a fault has made a late copy of one. */
-  copyDelayOf(from: NodeId, to: NodeId): Millis;
+  copyDelayOf?(from: NodeId, to: NodeId): Millis;
   /** The faults that change latencies, timers or clocks. */
-  readonly faults: readonly Fault[];
+  readonly faults?: readonly Fault[];
   /** The guarantees with only some of these faults. */
-  withOnly(faults: readonly Fault[]): Timing;
+  withOnly?(faults: readonly Fault[]): Timing;
 }
 
 /**

@@ -211,7 +211,7 @@ class TranscriptWriter {
     const { from, to, nth } = sent;
     const index = this.lines.lastIndexOf(line);
     // A copy that may be late is no ordinary message, so both moves stay.
-    if (this.replay.participants.timing?.copyDelayOf(from, to))
+    if (this.replay.participants.timing?.copyDelayOf?.(from, to))
       this.lines.splice(index, 0, { ...line, move: { kind: "duplicate", from, to, nth } });
     else this.lines.splice(index, 1);
     sent.copies += 1;

@@ -26,7 +26,7 @@ export function notesOnTiming(
   movesMax: number,
 ): readonly string[] {
   const { timing } = participants;
-  if (!timing) return [];
+  if (!timing?.faults || !timing.withOnly) return [];
   const { start, lines } = failing;
   const omitsSteps = !reproduceFailure(participants, start, lines);
   const clockReaders = lines.flatMap(({ move }) => ("clockMs" in move ? nodeOf(move) : []));

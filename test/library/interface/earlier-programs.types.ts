@@ -28,6 +28,7 @@ import type {
   VerdictOptions,
 } from "distlab";
 import { expectTypeOf } from "vitest";
+import type { Timing } from "../../../lib/seeds/timing";
 
 const protocol = withClients(raft({ members: 3 }), {});
 type Committed = { commitIndex: number };
@@ -93,3 +94,8 @@ export function optionsOfVerdict({ trace, protocols }: Traced, given: VerdictOpt
   const drawn: SpaceTimeOptions = { nodes: given.drawn?.nodes ?? [] };
   return verdict(true, { text: given.text ?? "", run: { trace, protocols }, drawn }).holds;
 }
+
+export const copyOfTiming = (timing: Timing): Timing => ({
+  latencyOf: (from, to) => timing.latencyOf(from, to),
+  isPunctual: (node) => timing.isPunctual(node),
+});

@@ -5,7 +5,7 @@
  */
 import { rmSync } from "node:fs";
 import type { Page } from "playwright-core";
-import { complaints } from "../lib/problems/incidents/complaints";
+import { complaints } from "../lib/problems/incidents/incident-kinds";
 import { openIncident } from "../lib/problems/incidents/open";
 import { fragmentOf } from "../lib/problems/link";
 import { courseOfCells, serving } from "./page/open";

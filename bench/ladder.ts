@@ -6,7 +6,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { programAfter, stepSourcePath } from "../app/course/step-code";
+import { programAfter, stepSourcePath } from "../app/course/lab-step-code";
 import { baselineCourse, secondsOf } from "./labs/check-seconds";
 import { row } from "./rows";
 import type { BenchmarkRow } from "./rows";

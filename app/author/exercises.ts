@@ -5,14 +5,14 @@ import { examine, problemsAmong } from "../grade/mutants/examine";
 import { typeCheckMutants } from "../grade/mutants/type-check";
 import { checksPaths } from "../grade/portable/changed-exercises";
 import { multilineText } from "../notebook/canonical";
-import { mainPathOf } from "../notebook/deeper";
+import { mainPathOf } from "../notebook/going-deeper-sections";
 import { exerciseOf } from "../notebook/exercise";
 import { courseMetadataOf, isObject } from "../notebook/json";
 import type { Notebook } from "../notebook/nbformat";
 import { readNotebook } from "../notebook/notebook";
 import { listFilesBelow } from "../work/disk/files";
 import { firstTitleOf } from "./templates";
-import { inFile, type Findings, type Workspace } from "./workspace";
+import { inFile, type Findings, type Workspace } from "./chapter-files";
 
 export const exercisesOf = ({ root, id }: Workspace): readonly string[] =>
   grading.exerciseIds(root).filter((exercise) => exercise.startsWith(`${id}/`));

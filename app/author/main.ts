@@ -9,10 +9,10 @@ import { hasPage, isNumberedChapter } from "../course/notebook-ids";
 import { parseNotebook } from "../notebook/nbformat";
 import { toText } from "../notebook/text-form";
 import { ChapterCopies } from "../work/disk/chapter-copies";
-import { declinePageEdits, readDraft, refreshText } from "./draft";
-import { finishChapter, type FinishOptions, type Outcome, type Rules } from "./finish";
+import { declinePageEdits, readDraft, refreshText } from "./merge-edits";
+import { finishChapter, type FinishOptions, type Outcome, type Rules } from "./finish-chapter";
 import { newChapterText, newExercise, withNewExercise, type NewExercise } from "./templates";
-import { inFile, messageOf, withoutStack, Workspace } from "./workspace";
+import { inFile, messageOf, withoutStack, Workspace } from "./chapter-files";
 
 interface Flags extends FinishOptions {
   readonly text?: true;

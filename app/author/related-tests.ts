@@ -4,8 +4,8 @@ import { galleryId, isNumberedChapter } from "../course/notebook-ids";
 import { emptyKernelValues, planOf } from "../notebook/dependencies/analysis";
 import { exerciseOf } from "../notebook/exercise";
 import type { Cell, Notebook } from "../notebook/notebook";
-import { summaryCellsOf } from "../notebook/summary";
-import { withoutStack, type Workspace } from "./workspace";
+import { summaryCellsOf } from "../notebook/summary-section";
+import { withoutStack, type Workspace } from "./chapter-files";
 
 export interface TestRun {
   /** What to do about a failure, by the test file's path. */
@@ -45,7 +45,7 @@ const linksFromElsewhere: RelatedTests = {
   inputsOf: ({ cells, metadata }) => [metadata, sourcesOf(cells), cells.map((cell) => cell.metadata)],
   remedies: {
     "test/programs/page/plans.test.ts":
-      "Correct the plan in docs/instructor.md, and its notes in app/page/model/lesson.ts. To recompute the weeks and the README's hours, which replaces your own entries, run: npx vitest run page/plans -u",
+      "Correct the plan in docs/instructor.md, and its notes in app/page/model/lesson-plans.ts. To recompute the weeks and the README's hours, which replaces your own entries, run: npx vitest run page/plans -u",
     "test/programs/course/evening-tour.test.ts": "Correct the stop's place or minutes in app/course/evening-tour.ts.",
     "test/repository/docs-other-texts.test.ts": "Write the section's present heading into docs/other-texts.md.",
   },

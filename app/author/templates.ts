@@ -1,11 +1,11 @@
 /** A new exercise and a new chapter. Both are small working examples, which the author then rewrites. */
-import { titleFromSlug } from "../course/course-reader";
+import { titleFromSlug } from "../course/read-contents";
 import { multilineText } from "../notebook/canonical";
-import { deeperSectionsOf } from "../notebook/deeper";
+import { deeperSectionsOf } from "../notebook/going-deeper-sections";
 import { courseMetadataOf, isObject } from "../notebook/json";
 import type { Notebook } from "../notebook/nbformat";
 import { fromText } from "../notebook/text-form";
-import { briefTask, newBriefFiles } from "./brief-template";
+import { briefTask, newBriefFiles } from "./design-exercise-template";
 
 const functionTask =
   "Return the smallest number of servers that is more than half of a cluster. A cluster has 1 to 99 servers.";

@@ -46,7 +46,7 @@ export const steps = {
       "app/page/index.html",
       "app/site/browsers.json",
       "app/dist/protocol-files.json",
-      "lib/dist/line-coverage/names.js",
+      "lib/dist/line-coverage/protocol-file-titles.js",
     ],
   }),
   prerender: step("build-page.mjs", "buildPrerender", { inputs: pageConfigFiles }),

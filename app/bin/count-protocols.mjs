@@ -33,8 +33,14 @@ function readCompiled(name) {
 /** Instruments the protocols, reusing the last build's result for unchanged files. Needs the built library. */
 export function countProtocols() {
   const instrumenterPath = join(root, "lib/dist/line-coverage/counters.js");
-  const { hasRules, isProtocolFile, protocolName } = require(join(root, "lib/dist/line-coverage/names.js"));
-  const instrumenterSource = [instrumenterPath, join(root, "lib/line-coverage/marks.ts"), new URL(import.meta.url)]
+  const { hasRules, isProtocolFile, protocolName } = require(
+    join(root, "lib/dist/line-coverage/protocol-file-titles.js"),
+  );
+  const instrumenterSource = [
+    instrumenterPath,
+    join(root, "lib/line-coverage/counter-runtime.ts"),
+    new URL(import.meta.url),
+  ]
     .map(readText)
     .join("");
   const [oldCode, oldFiles] = [codePath, filesPath].every(existsSync)
@@ -77,7 +83,7 @@ export const protocolModules = {
       namespace: "built",
     }));
     onLoad({ filter: /./, namespace: "built" }, ({ path }) => {
-      const { summaryOf } = require(join(root, "lib/dist/line-coverage/names.js"));
+      const { summaryOf } = require(join(root, "lib/dist/line-coverage/protocol-file-titles.js"));
       const files = readJson(filesPath);
       const summaries = Object.values(files).map(({ name, text }) => [name.slice(0, -3), summaryOf(text)]);
       const value = path === "protocol-files" ? files : Object.fromEntries(summaries);

@@ -9,8 +9,8 @@ import type { Message } from "../kernel/protocol/messages";
 import { OutputCollector, outputOf } from "../kernel/protocol/outputs";
 import type { NotebookOutput } from "../kernel/protocol/outputs";
 import type { CellResult, CellRunner, ExecuteLimits } from "../notebook/run";
-import { openFirefox } from "./firefox";
-import type { Tab } from "./tab";
+import { openFirefox } from "./headless-firefox";
+import type { Tab } from "./headless-tab";
 
 /** A fake origin: requests are intercepted and served from the build folder. Web Crypto requires HTTPS. */
 const origin = "https://course.invalid/";

@@ -1,7 +1,7 @@
 /** The `require` of cells in a browser: the library, tslab's display, a small part of Node, and `@module` cells. */
 import type { ModuleLoader } from "../kernel/runtime/cell-runner";
 import type { DisplayContent, SideOutput } from "../kernel/compiler/tslab";
-import { Importers } from "../kernel/runtime/importers";
+import { Importers } from "../kernel/runtime/import-graph";
 import { evaluate } from "./evaluate";
 import { requireModule, requireCache, registerModule } from "./node/require";
 

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { homeVariable } from "../course/folders";
 import type { CourseFolders } from "../course/folders";
-import type { SaveErrorHandler } from "../work/record";
+import type { SaveErrorHandler } from "../work/json-file";
 import type { CellRunner } from "../notebook/run";
 import type { Environment, Writer } from "./terminal";
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Context } from "./context";
 import { exitCodes } from "./errors";
 import { runCommandLine } from "./program";
-import { linkLibrary } from "../course/library-link";
+import { linkLibrary } from "../course/library-symlink";
 import { findCourseFolders, homeVariable } from "../course/folders";
 import { Writer } from "./terminal";
 
@@ -42,7 +42,7 @@ const context: Context = {
 linkLibrary({ course, learner });
 // Every update, also by an earlier release, runs the program with this option, and shows its standard error.
 if (process.argv[2] === "--version" && existsSync(join(course, ".distlab/kept"))) {
-  const { describeOlderMerges } = await import("../work/disk/update/older-merges");
+  const { describeOlderMerges } = await import("../work/disk/update/broken-legacy-merges");
   for (const line of await describeOlderMerges(course).catch(() => [])) context.error.line(line);
   const { restoreDroppedCells } = await import("../work/disk/update/dropped-cells");
   await restoreDroppedCells(course, (line) => context.error.line(line)).catch(({ message }: Error) =>

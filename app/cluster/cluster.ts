@@ -14,10 +14,10 @@ import type {
   Traced,
   TraceEvent,
 } from "distlab";
-import { findProtocol } from "./catalogue";
-import type { ClusterProtocol } from "./catalogue";
+import { findProtocol } from "./built-in-protocols";
+import type { ClusterProtocol } from "./built-in-protocols";
 import type { ProcessJob, TraceLevel } from "./ipc-messages";
-import { Member } from "./member";
+import { Member } from "./process-handle";
 import { clientNames, operationsOf, readerName, commandClientName } from "./workload";
 import type { LoadOptions } from "./workload";
 import { oneShotClient } from "./one-shot-client";

@@ -4,8 +4,8 @@ import type { ProgramAnswer, ProgramRequest } from "distlab";
 import { etcdFigures } from "../etcd/main";
 import type { EtcdRunOptions } from "../etcd/run";
 import { etcdMissingMessage } from "../etcd/servers";
-import { measureFailover } from "./measure";
-import type { MeasureOptions } from "./measure";
+import { measureFailover } from "./measure-failover";
+import type { MeasureOptions } from "./measure-failover";
 
 async function handleRequest({ program, options }: ProgramRequest): Promise<ProgramAnswer> {
   switch (program) {

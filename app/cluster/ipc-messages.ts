@@ -1,6 +1,6 @@
 /** IPC messages between the controlling process and the cluster's processes. */
 import type { Address, Directory, HostStatus, NodeId } from "distlab";
-import type { ClusterProtocol } from "./catalogue";
+import type { ClusterProtocol } from "./built-in-protocols";
 import type { LoadOptions } from "./workload";
 import type { ClientTask } from "./one-shot-client";
 

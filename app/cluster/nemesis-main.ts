@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import type { Cluster } from "./cluster";
-import { removeRunFolder, runFolder } from "./folders";
+import { removeRunFolder, runFolder } from "./temporary-folders";
 import { runNemesis } from "./nemesis";
 import type { NemesisResult } from "./nemesis";
 import { judgementText } from "./verdict";

@@ -1,6 +1,6 @@
 /** One-shot clients, each in its own process, that read every key or execute one command of `distlab cluster`. */
 import type { AnyProtocol, Data, KeyValueOperation, NodeId } from "distlab";
-import type { ClusterProtocol } from "./catalogue";
+import type { ClusterProtocol } from "./built-in-protocols";
 
 export type ClientTask =
   | { readonly kind: "operations"; readonly operations: readonly KeyValueOperation[] }

@@ -1,7 +1,7 @@
 /** The entry point of a cluster's process: runs a `RealHost` under its parent's control, and exits with the parent. */
 import { RealHost } from "distlab";
 import type { AnyProtocol, NodeId } from "distlab";
-import { findProtocol } from "./catalogue";
+import { findProtocol } from "./built-in-protocols";
 import type { FromProcess, ProcessSpec, ToProcess } from "./ipc-messages";
 import { clientNames, operationsOf } from "./workload";
 import { loadUserProtocol } from "./user-protocol";

@@ -3,7 +3,7 @@ import { closeSync, fdatasyncSync, mkdirSync, openSync, writeSync } from "node:f
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Cluster } from "./cluster";
-import { removeRunFolder, runFolder } from "./folders";
+import { removeRunFolder, runFolder } from "./temporary-folders";
 
 export interface ThroughputOptions {
   /** The repository's root, below which the run's temporary files are written. */

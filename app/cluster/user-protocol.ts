@@ -3,7 +3,7 @@
  */
 import { nodeNames, scriptedClient, storeClient, toSimulation } from "distlab";
 import type { AnyProtocol, ExploreOptions, KeyValueOperation, NodeId, Store, StoreOperation } from "distlab";
-import type { ClusterProtocol } from "./catalogue";
+import type { ClusterProtocol } from "./built-in-protocols";
 
 /** The snapshot interval, in log entries. It is small, so that a store under load takes snapshots within seconds. */
 const snapshotEvery = 100;

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { courseMetadataOf, type JsonObject } from "../notebook/json";
-import { exerciseFactsIn } from "./chapter-facts";
+import { exerciseFactsIn } from "./exercise-metadata";
 
 /** A packed grader has no notebooks. It has each chapter's header in this file instead. */
 export const packedHeaderPath = (chapter: string): string => `headers/${chapter}.json`;

@@ -1,6 +1,6 @@
 // Computes how much of a chapter the learner has completed, for the page and the command line. A chapter is done when
 // the exercises of its main path are passed and the predictions there are answered. It stays done when it gains a task.
-import type { ExerciseFacts, TaskIds } from "./contract";
+import type { ExerciseFacts, TaskIds } from "./api-types";
 
 /** A chapter's exercises and predictions, with the learner's results. */
 export interface ChapterTasks {

@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { JsonObject } from "../notebook/json";
-import { labFactsIn } from "./chapter-facts";
+import { labFactsIn } from "./exercise-metadata";
 import { readChapterHeader } from "./chapter-headers";
 import { hasPage, isNumberedChapter, isShortAnswer } from "./notebook-ids";
 import { formatChapterDuration, inReadingOrder, partTitleOf, subjects } from "./reading-order";

@@ -3,7 +3,7 @@
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { courseRoot } from "./paths";
-import type { ChapterHydrationData } from "./contract";
+import type { ChapterHydrationData } from "./api-types";
 
 /** The module that the worker thread loads. Given a null `notebook`, it returns the cached HTML, or null. */
 export interface PageRenderer {

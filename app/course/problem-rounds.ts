@@ -2,7 +2,7 @@
 import { problemMime } from "../notebook/display";
 import { isObject } from "../notebook/json";
 import type { Cell } from "../notebook/notebook";
-import type { ProblemRound } from "./contract";
+import type { ProblemRound } from "./api-types";
 
 export const problemRoundsIn = (cells: readonly Cell[]): readonly ProblemRound[] =>
   cells.flatMap((cell) =>

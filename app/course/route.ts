@@ -1,6 +1,6 @@
 /** The course's one route: chapters 01 to 20 in order, and then the reader's own bank. */
 import { chapterCompletionOf, type ChapterTasks } from "./completion";
-import type { Chapter, ExerciseFacts } from "./contract";
+import type { Chapter, ExerciseFacts } from "./api-types";
 import { isOptionalChapter } from "./reading-order";
 
 /** Where the route ends. */

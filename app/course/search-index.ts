@@ -3,13 +3,13 @@
 // on one question).
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { exercisesAnsweredBy } from "../notebook/summary";
+import { exercisesAnsweredBy } from "../notebook/summary-section";
 import { exerciseOf } from "../notebook/exercise";
-import { deeperSectionsOf } from "../notebook/deeper";
+import { deeperSectionsOf } from "../notebook/going-deeper-sections";
 import { isObject } from "../notebook/json";
 import type { Notebook } from "../notebook/notebook";
 import { outline, plainText } from "../notebook/outline";
-import type { SearchIndexEntry } from "./contract";
+import type { SearchIndexEntry } from "./api-types";
 import { problemRoundsIn } from "./problem-rounds";
 
 /** A search entry without its chapter. */

@@ -7,8 +7,8 @@ import { join } from "node:path";
 import { openConflictsIn } from "../notebook/merge";
 import { readNotebook } from "../notebook/notebook";
 import { formatNotebook, parseNotebook } from "../notebook/nbformat";
-import { exercisesAnsweredBy, summaryCellsOf } from "../notebook/summary";
-import type { ChapterSummary } from "./contract";
+import { exercisesAnsweredBy, summaryCellsOf } from "../notebook/summary-section";
+import type { ChapterSummary } from "./api-types";
 import { isNumberedChapter } from "./notebook-ids";
 
 /** A notebook's text without the cells that answer exercises. Without such cells, the text is returned unchanged. */

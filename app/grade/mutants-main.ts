@@ -7,7 +7,7 @@ import pLimit from "p-limit";
 import { examine, isKilled, problemsAmong } from "./mutants/examine";
 import type { Examination, JudgedAnswer } from "./mutants/examine";
 import { updateDerivedFiles } from "./mutants/derived-files";
-import { printHarm } from "./mutants/harm";
+import { printHarm } from "./mutants/preview-feedback";
 import { typeCheckMutants } from "./mutants/type-check";
 
 const help = `Usage: npm run mutants -- [options] [chapter or exercise …]

@@ -19,8 +19,8 @@ import {
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import type { SandboxLevel } from "../../lib/grade/result";
-import { howToGetBubblewrap } from "./namespaces";
-import type { BubblewrapProbe } from "./namespaces";
+import { howToGetBubblewrap } from "./diagnose-bubblewrap";
+import type { BubblewrapProbe } from "./diagnose-bubblewrap";
 import { seccompFilter } from "./seccomp";
 
 /** The resource limits of a judge, the process that checks a submission's answers. */

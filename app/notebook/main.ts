@@ -3,8 +3,8 @@ import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { Command, CommanderError } from "commander";
 import { formatNotebook, parseNotebook } from "./nbformat";
 import { canonicalNotebook } from "./canonical";
-import { mainPathOf } from "./deeper";
-import { describeSections, mainPathProblems, withComputedFields } from "./main-path";
+import { mainPathOf } from "./going-deeper-sections";
+import { describeSections, mainPathProblems, withComputedFields } from "./main-path-metadata";
 import { fromText, toText } from "./text-form";
 
 interface ToTextFlags {

@@ -1,6 +1,6 @@
 /** Estimates how long cells take to read. docs/writing-chapters.md explains the formula. */
 import { multilineText } from "./canonical";
-import { mainPathOf } from "./deeper";
+import { mainPathOf } from "./going-deeper-sections";
 import { isFoldedCode } from "./folding";
 import type { Cell } from "./nbformat";
 

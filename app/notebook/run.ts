@@ -7,9 +7,9 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Cell, Notebook } from "./nbformat";
 import { canonicalNotebook, canonicalOutputs, multilineText } from "./canonical";
 import { findUncaughtError } from "./uncaught";
-import { compareOutputs } from "./compare";
-import type { CompareOptions, Difference } from "./compare";
-import type { PathCleaner } from "./normalise";
+import { compareOutputs } from "./compare-outputs";
+import type { CompareOptions, Difference } from "./compare-outputs";
+import type { PathCleaner } from "./normalise-outputs";
 import type { Json } from "./json";
 
 /** The kernel methods that `runNotebook` needs. `KernelClient` and `HeadlessKernel` implement them. */

@@ -4,11 +4,11 @@
  * that keeps code off a still page. `from-jupyter.ts` removes it all when the file is read, so the rest of the program
  * never sees it. See docs/decisions/jupyter.md.
  */
-import { deeperSectionsOf } from "./deeper";
+import { deeperSectionsOf } from "./going-deeper-sections";
 import { vegaLiteMime } from "./display";
 import { isFoldedCode, leftOffStillPages } from "./folding";
 import { courseMetadataOf, isObject, type Json, type JsonObject } from "./json";
-import { spoilerWarning } from "./summary";
+import { spoilerWarning } from "./summary-section";
 
 /** A cell of nbformat whose texts are single strings. */
 interface FileCell extends JsonObject {

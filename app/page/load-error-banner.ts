@@ -2,7 +2,7 @@
  * Shows an error banner when a script or style sheet fails to load or run. Browsers never retry a failed module import,
  * so only a reload helps.
  */
-import { browserRequirements } from "./browsers";
+import { browserRequirements } from "./supported-browsers";
 import { isConnected, isModuleLoadError } from "./client/connectivity";
 import { pageChapterId } from "./state/navigation/address";
 import { earlyEvents } from "./state/hydration/early-events";

@@ -1,6 +1,6 @@
 /** Renders the page, or hydrates a prerendered chapter. */
 import { h, hydrate, render } from "preact";
-import type { ChapterHydrationData } from "../course/contract";
+import type { ChapterHydrationData } from "../course/api-types";
 import { frameAddress, loadServer, openServerKernel } from "./client/backend";
 import { isSite } from "./client/site/site";
 import { prepareAnnouncer } from "./announcer";
@@ -13,7 +13,7 @@ import { restoreFocusTo, findLiveElement } from "./state/hydration/restore-focus
 import { replayEarlyEvents, replayFocusIn } from "./state/hydration/replay";
 import { applyHydrationData, readHydrationData } from "./state/hydration/hydration-data";
 import { layOutAll } from "./state/hydration/deferred-layout";
-import { interceptLinks } from "./state/navigation/leave";
+import { interceptLinks } from "./state/navigation/save-before-leaving";
 import { loadPredictions, areAllOutcomesShown, skipQuestion } from "./state/course/predictions";
 import { presenting } from "./state/navigation/presenting";
 import { setPageEnvironment } from "./environment";
@@ -22,9 +22,9 @@ import { applyTheme } from "./theme";
 import { watchBrowserTranslation } from "./browser-translation";
 import { loadPresenter } from "./views/presentation/load-presenter";
 import { App } from "./views/shell/app";
-import { setSidebarSections, sectionsOf } from "./views/chapter/sections";
+import { setSidebarSections, sectionsOf } from "./views/chapter/section-links";
 import { staticCellIds } from "./views/cell/static-cell";
-import { serverBaseUrl } from "./client/address";
+import { serverBaseUrl } from "./client/server-url";
 
 const root = document.querySelector<HTMLElement>("#app")!;
 

@@ -4,14 +4,14 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { Command, CommanderError, Option } from "commander";
-import { recordChapters } from "./chapters";
-import { readNotebooks, readRecords } from "./files";
-import { recordPrograms, recordPublicNames } from "./programs";
-import { brokenPromises, readPromises, releasedChapterIds } from "./promises";
-import { recordSamples } from "./samples";
-import { recordStubs } from "./stubs";
-import { recordTypeFields } from "./type-fields";
-import { checkVersion, setVersion, versionOf } from "./version";
+import { recordChapters } from "./record-chapters";
+import { readNotebooks, readRecords } from "./record-files";
+import { recordPrograms, recordPublicNames } from "./record-programs";
+import { brokenPromises, readPromises, releasedChapterIds } from "./check-compatibility";
+import { recordSamples } from "./record-data-samples";
+import { recordStubs } from "./record-stubs";
+import { recordTypeFields } from "./record-type-fields";
+import { checkVersion, setVersion, versionOf } from "./set-version";
 
 const git = (root: string, args: readonly string[], env = process.env): string =>
   execFileSync("git", args, { cwd: root, env, encoding: "utf8", stdio: "pipe" }).trim();

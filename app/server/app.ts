@@ -1,7 +1,7 @@
 // Creates the Fastify app with all routes. Every request passes the same security checks before any route sees it.
 import { join } from "node:path";
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { CourseReader } from "../course/course-reader";
+import { CourseReader } from "../course/read-contents";
 import { createStubReader } from "../work/disk/answers";
 import { Answers } from "../work/answers";
 import { ProgressRecords } from "../work/progress-records";
@@ -10,7 +10,7 @@ import { Contents } from "./contents";
 import { contentsRoutes, filesRoute } from "./contents-routes";
 import { chapterPageRoutes } from "./chapter-pages";
 import { courseMap, courseRoutes } from "./course-routes";
-import type { Grader } from "../course/contract";
+import type { Grader } from "../course/api-types";
 import { HttpError, notFound } from "./errors";
 import { eventRoutes } from "./events";
 import { jupyterRoutes } from "./jupyter-routes";

@@ -3,13 +3,13 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { FastifyInstance } from "fastify";
-import { toFailurePage } from "../course/failures";
+import { toFailurePage } from "../course/famous-failures";
 import { parseFailurePageName, pageIdPatternSource } from "../course/notebook-ids";
 import { Prerenderer, clientRenderedPage } from "../course/prerender";
 import type { Answers } from "../work/answers";
 import type { Contents } from "./contents";
 import type { ContentsModel } from "./contents-model";
-import type { CourseMap, Grader, ChapterHydrationData } from "../course/contract";
+import type { CourseMap, Grader, ChapterHydrationData } from "../course/api-types";
 import { HttpError } from "./errors";
 import { SerialisedJson } from "./large-notebooks";
 import { routeParameter } from "./requests";

@@ -1,25 +1,25 @@
 // The /course routes, which are not part of Jupyter's API: chapters, search, progress and predictions. The types of
-// their requests and responses are in app/course/contract.ts.
+// their requests and responses are in app/course/api-types.ts.
 import { join } from "node:path";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { readSummaries } from "../course/summaries";
 import { buildSearchIndex } from "../course/search-index";
-import { homepageOf } from "../course/homepage";
-import { CourseReader } from "../course/course-reader";
+import { homepageOf } from "../course/published-url";
+import { CourseReader } from "../course/read-contents";
 import { parseNotebook } from "../notebook/nbformat";
 import { backUpAndReadOriginal } from "../work/disk/original-chapter";
 import type { CourseFolders } from "../course/folders";
-import { settledPredictions } from "../course/questions";
+import { settledPredictions } from "../course/prediction-questions";
 import type { Answers } from "../work/answers";
 import { courseMapWithProgress } from "../work/course-map";
 import { isPracticeAttempt } from "../work/practice";
 import type { ProgressRecords } from "../work/progress-records";
-import type { CourseMap, Grader, NewPrediction, OriginalChapter, ProgressChange } from "../course/contract";
+import type { CourseMap, Grader, NewPrediction, OriginalChapter, ProgressChange } from "../course/api-types";
 import { badRequest, notFound } from "./errors";
 import { exerciseRoutes } from "./exercise-routes";
 import type { Kernels } from "./kernels";
 import { requestBody, routeParameter } from "./requests";
-import { frameDocument, framePolicy } from "../site/frame";
+import { frameDocument, framePolicy } from "../site/sandboxed-iframes";
 import { linkRoutes } from "./link-routes";
 
 export interface CourseServices {

@@ -1,6 +1,6 @@
 // Records the output of each cell execution, for a page that is reloaded during a long run or opened a second time. In
 // Jupyter, a reload loses that output.
-import type { Execution } from "../course/contract";
+import type { Execution } from "../course/api-types";
 import type { ChannelMessage } from "./websocket-frames";
 import { toJson } from "./websocket-frames";
 import type { Message } from "../kernel/protocol/messages";

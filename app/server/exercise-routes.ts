@@ -2,7 +2,7 @@
 // protect the server, checks of one exercise run one at a time and have a timeout.
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { Answers } from "../work/answers";
-import type { CheckProgress, ExerciseResult, Grader } from "../course/contract";
+import type { CheckProgress, ExerciseResult, Grader } from "../course/api-types";
 import { badRequest, conflict, forbidden, fileErrorToHttp, HttpError, notFound } from "./errors";
 import { requestBody, routeParameter } from "./requests";
 import { withPathLock } from "../work/disk/files";

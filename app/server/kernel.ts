@@ -4,11 +4,11 @@ import pLimit from "p-limit";
 import { createMessage } from "../kernel/protocol/messages";
 import type { Channel, Message } from "../kernel/protocol/messages";
 import type { KernelExit } from "../kernel/client/process";
-import type { Execution } from "../course/contract";
+import type { Execution } from "../course/api-types";
 import { ExecutionLog } from "./execution-log";
 import { describeKernelExit } from "../kernel/client/describe-exit";
-import { Subscriber } from "./subscriber";
-import type { PageSocket } from "./subscriber";
+import { Subscriber } from "./kernel-subscriber";
+import type { PageSocket } from "./kernel-subscriber";
 import type { ChannelMessage } from "./websocket-frames";
 
 export type KernelState = "starting" | "idle" | "busy" | "restarting" | "dead";

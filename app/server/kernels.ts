@@ -3,7 +3,7 @@ import { randomUUID } from "node:crypto";
 import { notFound } from "./errors";
 import { Kernel } from "./kernel";
 import type { KernelModel, KernelProcessHandle } from "./kernel";
-import type { PageSocket } from "./subscriber";
+import type { PageSocket } from "./kernel-subscriber";
 import type { ChannelMessage } from "./websocket-frames";
 
 /** The name of the only kernelspec that this server offers. */

@@ -2,13 +2,13 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import type { CourseReader } from "../course/course-reader";
+import type { CourseReader } from "../course/read-contents";
 import { parseNotebook } from "../notebook/nbformat";
 import { readOriginalText } from "../work/disk/original-chapter";
 import type { CourseFolders } from "../course/folders";
 import { courseRoot } from "../course/paths";
 import { badRequest, notFound } from "./errors";
-import { workerFrame, workerFramePolicy } from "../site/frame";
+import { workerFrame, workerFramePolicy } from "../site/sandboxed-iframes";
 import { requestBody, routeParameter } from "./requests";
 
 interface LinkServices {

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } 
 import { dirname, isAbsolute, join, resolve } from "node:path";
 import { errorCode } from "../work/disk/files";
 import { homeVariable } from "../course/folders";
-import type { Grader } from "../course/contract";
+import type { Grader } from "../course/api-types";
 import { newToken } from "./security";
 
 /** The first port to try if none is specified. If it is in use, the following ports are tried. */

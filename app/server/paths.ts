@@ -8,7 +8,7 @@ import { ChapterCopies } from "../work/disk/chapter-copies";
 import { errorCode, makeFolder } from "../work/disk/files";
 import type { CourseFolders } from "../course/folders";
 import { forbidden, fileErrorToHttp, notFound, restartNeeded } from "./errors";
-import { watchForNewerCourse } from "./newer-course";
+import { watchForNewerCourse } from "./detect-update";
 
 /** The access allowed in each top-level folder. The server treats other folders as if they did not exist. */
 const folderAccess: Readonly<Record<string, "read" | "write">> = {

@@ -1,11 +1,11 @@
 /** Collects a site's files other than its pages: the browser kernel, the course data and the chapters. */
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Releases } from "../course/releases";
+import type { Releases } from "../course/released-solutions";
 import { readPublished, readSummaries } from "../course/summaries";
 import { parseNotebook } from "../notebook/nbformat";
 import { multilineText } from "../notebook/canonical";
-import { frameDocument, framePolicy } from "./frame";
+import { frameDocument, framePolicy } from "./sandboxed-iframes";
 import { buildSingleFileTemplate } from "./single-file-template";
 import type { SourceCell } from "./compile";
 import { compileAll } from "./compile-all";

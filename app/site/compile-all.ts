@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
-import { usableCores } from "../course/cores";
+import { usableCores } from "../course/cpu-count";
 import type { SourceCell } from "./compile";
 
 /** Each thread has its own compiler, which takes about 400 MB. */

@@ -3,13 +3,13 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { grading } from "distlab";
 import { buildSearchIndex } from "../course/search-index";
-import { CourseReader } from "../course/course-reader";
-import type { ChapterInfo } from "../course/course-reader";
-import { homepageOf } from "../course/homepage";
-import { isReleased, type Releases } from "../course/releases";
-import { readStepCode } from "../course/step-code";
-import { taskOf } from "../course/task";
-import type { Chapter } from "../course/contract";
+import { CourseReader } from "../course/read-contents";
+import type { ChapterInfo } from "../course/read-contents";
+import { homepageOf } from "../course/published-url";
+import { isReleased, type Releases } from "../course/released-solutions";
+import { readStepCode } from "../course/lab-step-code";
+import { taskOf } from "../course/task-comment";
+import type { Chapter } from "../course/api-types";
 import type { SiteCourse, SiteExercise, SiteExercises, SiteSearchIndex } from "./formats";
 
 /** Normalizes line endings, so that a site built on Windows is identical. */

@@ -1,8 +1,8 @@
 /** The data formats of a static site, which `distlab site` writes and the page reads. */
 import type { Stage } from "../../lib/grade/stages";
-import type { ChapterQuestion } from "../course/questions";
+import type { ChapterQuestion } from "../course/prediction-questions";
 import type { PreparedCell } from "../kernel/compiler/compiled-cell";
-import type { CourseMap, ExerciseState, SearchIndexEntry } from "../course/contract";
+import type { CourseMap, ExerciseState, SearchIndexEntry } from "../course/api-types";
 
 /** The key of the reader's work in browser storage. It is the same for every path on a host, and every version. */
 export const courseId = "distributed-systems";

@@ -2,7 +2,7 @@
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { initWasm, Resvg } from "@resvg/resvg-wasm";
-import { escapeXml } from "../course/xml";
+import { escapeXml } from "../course/escape-xml";
 
 const width = 1200;
 const height = 630;

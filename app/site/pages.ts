@@ -3,7 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Prerenderer, clientRenderedPage } from "../course/prerender";
 import { fingerprintOf } from "../notebook/fingerprint";
-import type { ChapterHydrationData } from "../course/contract";
+import type { ChapterHydrationData } from "../course/api-types";
 import {
   eveningTour,
   hasEveningTour,
@@ -14,7 +14,7 @@ import {
   type TourStop,
 } from "../course/evening-tour";
 import { readPublished } from "../course/summaries";
-import { escapeXml } from "../course/xml";
+import { escapeXml } from "../course/escape-xml";
 import type { SiteExercise, SiteManifest } from "./formats";
 import type { CourseData } from "./course";
 import { coursePreviewImage, withLinkPreview } from "./link-preview";

@@ -2,7 +2,7 @@
  * Backups of the reader's answers and notebooks, made before they are replaced. Each is a file in `.distlab/kept/`,
  * named after the original path and a timestamp.
  */
-import type { AnswerBackup } from "../course/contract";
+import type { AnswerBackup } from "../course/api-types";
 import type { Store } from "./store";
 
 /** The length of a timestamp such as "2026-01-31T12-00-00.000Z". */

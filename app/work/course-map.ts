@@ -1,6 +1,6 @@
 /** Adds a reader's progress to the course map, the table of contents that the home page shows. */
-import { answerStatusOf, type ChapterQuestion } from "../course/questions";
-import type { Chapter, CourseMap, Exercise } from "../course/contract";
+import { answerStatusOf, type ChapterQuestion } from "../course/prediction-questions";
+import type { Chapter, CourseMap, Exercise } from "../course/api-types";
 import type { Answers } from "./answers";
 import type { ProgressRecords } from "./progress-records";
 

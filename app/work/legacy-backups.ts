@@ -1,5 +1,5 @@
 /** Migrates a browser's legacy record of answer backups to one file per backup, as on disk. */
-import type { AnswerBackup } from "../course/contract";
+import type { AnswerBackup } from "../course/api-types";
 import { parseJsonFields, isJsonFields } from "./json-fields";
 import { backUpText } from "./backups";
 import type { Store } from "./store";

@@ -9,7 +9,7 @@ import type { Cell, Notebook } from "../notebook/notebook";
 import { changedCellsSince, digestsOfCell } from "./chapter-digests";
 import type { ChapterDigests } from "./chapter-digests";
 import { mergeCellLines } from "./merge-lines";
-import { withMovedControls } from "./moved-controls";
+import { withMovedControls } from "./keep-slider-values";
 import { replaceStrandedCells, type WorkingChapter } from "./stranded-cells";
 import { checkNotebook, formatNotebook } from "../notebook/nbformat";
 

@@ -1,6 +1,6 @@
 /** Merges a cell that both the reader and the course have changed, line by line. */
 import { diff3Merge } from "node-diff3";
-import { namesDeclaredIn, namesNeededBy } from "../notebook/conflicts";
+import { namesDeclaredIn, namesNeededBy } from "../notebook/conflict-dependents";
 import type { Cell } from "../notebook/notebook";
 
 /**

@@ -2,15 +2,15 @@
 // the target copy, and "theirs" the imported one. Sets are united and best scores take the maximum. Of two answers to
 // one question, the newer wins.
 import { fingerprintOf } from "../notebook/fingerprint";
-import type { ChapterProgress, Prediction, Progress } from "../course/contract";
+import type { ChapterProgress, Prediction, Progress } from "../course/api-types";
 import { exercisePath } from "./answers";
 import type { AttemptRecord } from "./attempts";
-import { readEarnedTasks, uniteEarnedTasks } from "./earned-tasks";
+import { readEarnedTasks, uniteEarnedTasks } from "./completed-tasks";
 import { parseJsonFields, isJsonFields, type JsonFields } from "./json-fields";
 import { backUpText } from "./backups";
 import { attemptsIn, practicePath, withAttempts } from "./practice";
 import { isPrediction, parseProgress } from "./progress";
-import { WorkRecord } from "./record";
+import { WorkRecord } from "./json-file";
 import { attemptsPath, donePath, predictionsPath } from "./record-paths";
 import { progressPath } from "./progress-records";
 import type { Store } from "./store";

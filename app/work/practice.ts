@@ -1,5 +1,5 @@
 /** The reader's answers to generated problems, and to predictions that were asked again: plain data, as it is stored. */
-import type { PracticeAttempt } from "../course/contract";
+import type { PracticeAttempt } from "../course/api-types";
 import { isJsonFields } from "./json-fields";
 import type { JsonFields } from "./json-fields";
 

@@ -6,12 +6,12 @@ import type {
   Prediction,
   Progress,
   ProgressChange,
-} from "../course/contract";
+} from "../course/api-types";
 import { newlyCompletedTasks, type ChapterTasks } from "../course/completion";
-import { readEarnedTasks, uniteEarnedTasks } from "./earned-tasks";
+import { readEarnedTasks, uniteEarnedTasks } from "./completed-tasks";
 import { attemptsIn, practicePath, withAttempts } from "./practice";
 import { isPrediction, applyProgressChange, parseProgress } from "./progress";
-import { WorkRecord, type SaveErrorHandler } from "./record";
+import { WorkRecord, type SaveErrorHandler } from "./json-file";
 import { donePath, predictionsPath } from "./record-paths";
 import type { Store } from "./store";
 

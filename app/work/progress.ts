@@ -1,6 +1,6 @@
 /** Parses and updates a learner's stored progress: plain data, the same on disk and in a browser. */
 import { isShortAnswer } from "../course/notebook-ids";
-import type { ChapterProgress, Prediction, Progress, ProgressChange } from "../course/contract";
+import type { ChapterProgress, Prediction, Progress, ProgressChange } from "../course/api-types";
 import { isJsonFields } from "./json-fields";
 import type { JsonFields } from "./json-fields";
 

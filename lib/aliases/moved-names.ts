@@ -15,11 +15,11 @@ export const movedNames: { readonly [formerPath: string]: { readonly [presentPat
     "grade/checks/schedules": "type ScheduleOptions, breaks, expectBroken",
   },
   "grade/explain": {
-    "grade/feedback/report-choices":
+    "grade/feedback/select-report-parts":
       "failuresToExplain, failuresToExplain as tellingFailures, openFailures, type OpenFailures, predictionVerdict",
   },
   "grade/feedback/explain": {
-    "grade/feedback/report-choices":
+    "grade/feedback/select-report-parts":
       "failuresToExplain, failuresToExplain as tellingFailures, openFailures, type OpenFailures, predictionVerdict",
   },
   "grade/feedback/shown-result": { "grade/result": "checkMimeType" },

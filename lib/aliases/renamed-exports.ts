@@ -62,7 +62,7 @@ export const renamedExports: { readonly [path: string]: string } = {
   "labs/store/system": "truncatedJson as shown, viewShapeProblem as faultOfView",
   "line-coverage/counters": "type InstrumentedCode as Counted",
   "line-coverage/hits": "formatStateValue as briefly",
-  "line-coverage/marks": "runWithCounters as counting",
+  "line-coverage/counter-runtime": "runWithCounters as counting",
   "options/errors": "formatForError as printed",
   "options/function-text": "type FunctionAnalysis as Reading",
   "options/remarks": "isAbsenceRemark as isOfAbsence",

@@ -1,7 +1,7 @@
 /** The suspects that concern capacity: a limit that rejects calls, too few cores, a long queue, and slow work. */
 import { count, list, number } from "../draw/words";
 import { fixedMs } from "../service/limits";
-import { readParts } from "../service/parts";
+import { readParts } from "../service/price-list";
 import { nouns } from "../service/picture/words";
 import type { MachineFigures, PartName, ServiceResult } from "../service/result";
 import { canHit } from "../service/run/faults";

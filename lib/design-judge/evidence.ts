@@ -2,7 +2,7 @@
 import { count, list } from "../draw/words";
 import type { ServiceParts } from "../service/design";
 import type { LongestWait, MachineFigures, PartName, ServiceResult, WaitReason } from "../service/result";
-import type { Overrides } from "../service/run/overrides";
+import type { Overrides } from "../service/run/counterfactuals";
 import type { SceneConfig, ServiceScene } from "../service/scenario";
 import { sum } from "./text";
 import type { MissCause } from "./verdict";

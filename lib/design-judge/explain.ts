@@ -2,11 +2,11 @@
 import { list } from "../draw/words";
 import type { ServiceDesign } from "../service/design";
 import type { ServiceResult } from "../service/result";
-import type { Overrides } from "../service/run/overrides";
+import type { Overrides } from "../service/run/counterfactuals";
 import { runService } from "../service/simulate";
-import type { BriefScene } from "./brief";
+import type { BriefScene } from "./requirements";
 import type { Suspect } from "./evidence";
-import { degradations, suspectsOf } from "./suspects";
+import { degradations, suspectsOf } from "./possible-causes";
 import { firstMiss, targetsOf } from "./targets";
 import type { Target } from "./targets";
 import { asSentence } from "./text";

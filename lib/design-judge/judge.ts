@@ -2,8 +2,8 @@
 import { checkWhole, OptionError, refuseUnknown } from "../options/errors";
 import type { ServiceDesign } from "../service/design";
 import { runService } from "../service/simulate";
-import { readBrief } from "./brief";
-import type { BriefScene, ServiceBrief } from "./brief";
+import { readBrief } from "./requirements";
+import type { BriefScene, ServiceBrief } from "./requirements";
 import { unconfirmedText } from "./evidence";
 import { explain } from "./explain";
 import { firstMiss, targetsOf } from "./targets";

@@ -1,9 +1,9 @@
 /** Compares a run with its scene's targets. */
 import { count, list, number, percentText } from "../draw/words";
-import { costsOf } from "../service/parts";
+import { costsOf } from "../service/price-list";
 import type { MachineFigures, RequestFigures, ServiceResult } from "../service/result";
 import { canHit } from "../service/run/faults";
-import type { BriefScene } from "./brief";
+import type { BriefScene } from "./requirements";
 import { cacheTotal, unconfirmedText } from "./evidence";
 import { busiestMachine, duration, machineName, sum } from "./text";
 import type { TargetFigure } from "./verdict";

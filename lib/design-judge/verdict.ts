@@ -1,5 +1,5 @@
 /** What the judge of a design reports: plain data. This file has only types, so the page can import it. */
-import type { Sample } from "../service/picture/sample";
+import type { Sample } from "../service/picture/request-sample";
 import type { PartName, ServiceResult } from "../service/result";
 
 /** One target of a scene, ready to be read: "73%" "view requests in time", with the goal "95% within 3 s". */

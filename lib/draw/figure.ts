@@ -4,11 +4,11 @@
 import type { RunMoment, When } from "../trace/moments";
 import { findMoments } from "../trace/moments";
 import type { Traced } from "../trace/replay";
-import { contentOf, figureOf } from "./figure/forms";
+import { contentOf, figureOf } from "./figure/output-formats";
 import { graph } from "./figure/graph";
 import type { BoxesOptions, StatesOptions } from "./figure/graph-options";
 import { readBoxes, readStates } from "./figure/graph-options";
-import * as is from "./figure/input";
+import * as is from "./figure/option-validators";
 import type { IntervalsOptions } from "./figure/intervals";
 import { intervals, readIntervals } from "./figure/intervals";
 import type { LogsOptions } from "./figure/logs";
@@ -17,8 +17,8 @@ import type { RingOptions } from "./figure/ring";
 import { readRing, ring } from "./figure/ring";
 import type { SetsOptions } from "./figure/sets";
 import { readSets, sets } from "./figure/sets";
-import type { FigureKind } from "./figure/sheet";
-import type { Frame } from "./figure/strip";
+import type { FigureKind } from "./figure/drawing-surface";
+import type { Frame } from "./figure/panel-layout";
 import type { Figure, FigureOptions } from "./figure/types";
 
 const maxFrames = 24;

@@ -3,8 +3,8 @@
  * `display` can send only one MIME type at a time). Elsewhere it prints the drawing as plain text.
  */
 import { createRequire } from "node:module";
-import { chartMetadata, ownChartMetadata } from "./chart/jupyter";
-import { isVegaLite, ownChart } from "./chart/own";
+import { chartMetadata, ownChartMetadata } from "./chart/jupyter-theme";
+import { isVegaLite, ownChart } from "./chart/custom-spec";
 import type { Drawing, MimeBundle } from "./drawing";
 
 interface DisplayData {

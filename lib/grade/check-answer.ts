@@ -5,18 +5,18 @@
 import type { CodeFile } from "../line-coverage/model";
 import { realMs } from "../step/real-clock";
 import type { AnswerCompileResult } from "./compiler/program";
-import { isSameCode, stubSlip, typeSlip, unwrittenFunctions } from "./debug/source-slips";
-import { verdictCode } from "./debug/verdict-code";
+import { isSameCode, stubSlip, typeSlip, unwrittenFunctions } from "./debug/source-mistakes";
+import { verdictCode } from "./debug/assertion-code";
 import { withDiagnosis } from "./hints";
 import type { CheckResult, Diagnosis, ExerciseResult, Slip } from "./result";
 import { exerciseResult, notJudgedMessage, unjudgedBy, upToStage } from "./score";
 import type { Outline } from "./score";
 import { failureOfStep, startedFrom } from "./stages";
 import { steppedCase } from "./feedback/stepped-case";
-import { withLines } from "./feedback/story-lines";
-import { isLab, judgeLab } from "./processes/lab-schedule";
-import type { LabScheduleOptions, StartJudge } from "./processes/lab-schedule";
-import { judgeWithLadder } from "./processes/ladder";
+import { withLines } from "./feedback/storyboard-line-numbers";
+import { isLab, judgeLab } from "./processes/parallel-lab-judging";
+import type { LabScheduleOptions, StartJudge } from "./processes/parallel-lab-judging";
+import { judgeWithLadder } from "./processes/judge-lab-steps";
 import { emptyJudgeReport, tookLonger } from "./processes/messages";
 import type {
   ChecksModule,

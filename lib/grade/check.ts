@@ -3,7 +3,7 @@ import { textual } from "../draw/drawing";
 import { modelOfVerdict } from "../design-judge/picture";
 import { show } from "../draw/show";
 import type { AnswerTo, ExerciseId } from "../exercise-types";
-import { servicePicture } from "../service/picture/still";
+import { servicePicture } from "../service/picture/static-picture";
 import { checkFile } from "./check-file";
 import { judgeImplementation } from "./implementation";
 import { courseRoot, learnersAnswer, loadExercise } from "./loader";

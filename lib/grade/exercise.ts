@@ -4,7 +4,7 @@
  */
 import type { SceneVerdict } from "../design-judge/verdict";
 import type { LabEvidence, StepVerdict } from "../labs/evidence";
-import type { StagePart } from "../labs/judge/parts";
+import type { StagePart } from "../labs/judge/worker-results";
 import type { Data } from "../model/data";
 import type { SimulateOptions } from "../sim/options";
 import type { Traced } from "../trace/replay";

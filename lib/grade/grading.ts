@@ -45,7 +45,7 @@ export type { Circumstances } from "./score";
 export { checkFile, diagnose } from "./check-file";
 export type { CheckFileOptions } from "./check-file";
 export type { TypeFault } from "./check-answer";
-export { expectPassed, loadAnswer, loadAnswerAsChecked, printingOut } from "./debug/case-tools";
+export { expectPassed, loadAnswer, loadAnswerAsChecked, printingOut } from "./debug/case-runtime";
 export { explainCheck, explainResult, explainSlip, explainStep } from "./feedback/explain";
 export type { Emphasis, ExplainOptions } from "./feedback/explain";
 export { courseRoot, exerciseFiles, exerciseIds, loadExercise, stageSolution } from "./loader";

@@ -137,7 +137,7 @@ export function notJudgedMessage(
   return `not judged in full: ${reasonText}${checkClause}. This limit of the machine is not a verdict on the answer. ${advice}`;
 }
 
-/** The start of a graded cell's output after a timeout. The settings in app/grade/nbgrader.ts search for this text. */
+/** The start of a graded cell's output after a timeout. The settings in app/grade/nbgrader-assignments.ts search for this text. */
 export const unjudgedNotice = "Grade this cell again:";
 
 /**

@@ -1,10 +1,10 @@
 /**
  * Instruments code with coverage counters: a call of the global `__ran` before each statement of a function, and one
  * for the outcome of each condition. The counters do nothing while `__ran` is undefined. Line numbers are preserved,
- * and `withoutCounters` (marks.ts) removes the counters again.
+ * and `withoutCounters` (counter-runtime.ts) removes the counters again.
  */
 import type ts from "typescript";
-import { marked } from "./marks";
+import { marked } from "./counter-runtime";
 import type { CodeFile, Rule, Site } from "./model";
 
 type TypeScript = typeof ts;

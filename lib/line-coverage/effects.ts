@@ -3,8 +3,8 @@
  * a function, a site is a statement or condition with a coverage counter, and a hit records that a site ran.
  */
 import type { CodeFile, Site, StepLines } from "./model";
-import { linesOf, rulesOf, type Line } from "./reading";
-import { changedNamesOf, codeOf, hasEffect, namesIn } from "./statements";
+import { linesOf, rulesOf, type Line } from "./hits-to-lines";
+import { changedNamesOf, codeOf, hasEffect, namesIn } from "./statement-effects";
 
 /** A line of a step's summary. */
 export interface KeyLine {

@@ -7,14 +7,14 @@ import type {
   Narrator,
   Sentence,
 } from "../draw/narration/narrator";
-import { tell } from "../draw/narration/tell";
+import { tell } from "../draw/narration/shared-sentences";
 import { formatCompactData } from "../draw/words";
 import { sameData } from "../model/data";
 import type { Data, NodeId } from "../protocol";
 import { compareBallots } from "../protocols/paxos/paxos";
 import type { Ballot, PaxosSaved, PaxosState } from "../protocols/paxos/paxos";
 import { majority } from "../structures/quorum";
-import { faultsIn, isActive, reachesMajority } from "./reach";
+import { faultsIn, isActive, reachesMajority } from "./reachable-majority";
 
 const { list } = tell;
 

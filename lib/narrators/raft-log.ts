@@ -10,14 +10,14 @@ import type {
   Narrator,
   Sentence,
 } from "../draw/narration/narrator";
-import { tell } from "../draw/narration/tell";
+import { tell } from "../draw/narration/shared-sentences";
 import { formatCompactData, operation as plainOperation } from "../draw/words";
 import type { Data, NodeId, Operation } from "../protocol";
 import { isRead, type AnyCommand } from "../protocols/raft/key-value";
 import type { ElectionState, Entry, LogState } from "../protocols/raft/raft";
 import { entryAt, lastIndex } from "../structures/log";
 import { leadersIn, majorityOf, raftElectionNarrator as election, serversOf } from "./raft-election";
-import { faultsIn, isActive, reachesMajority } from "./reach";
+import { faultsIn, isActive, reachesMajority } from "./reachable-majority";
 
 const { list } = tell;
 

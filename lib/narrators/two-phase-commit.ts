@@ -1,6 +1,6 @@
 /** Tells two-phase commit: a single transaction, or the numbered ones of `bankTransfers`. */
 import type { NarratedMessage, NarratedMoment, NarratedStep, Narrator, Sentence } from "../draw/narration/narrator";
-import { tell } from "../draw/narration/tell";
+import { tell } from "../draw/narration/shared-sentences";
 import type { NodeId } from "../protocol";
 import { isOutcome } from "../protocols/commit/atomic-commitment";
 import { balanceOf } from "../protocols/commit/bank-transfers";

@@ -6,7 +6,7 @@ import type { AnyProtocol } from "../protocol";
 import { readFunction } from "./function-text";
 import { nearest } from "./nearest";
 import { reassignedText } from "./protocols";
-import { userCode } from "./user-code";
+import { userCode } from "./user-function-registry";
 
 /** A remark as a line of a result's text. */
 export const remarkLine = (remark: string): string => `! ${remark}`;

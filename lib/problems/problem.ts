@@ -1,14 +1,14 @@
 /** What all kinds of problem share: drawing a round, marking an answer, and reading a problem from untrusted data. */
-import * as is from "../draw/figure/input";
+import * as is from "../draw/figure/option-validators";
 import { list } from "../draw/words";
 import { OptionError } from "../options/errors";
 import type { Data } from "../protocol";
 import { createRandom } from "../sim/random";
-import { complaintOf, complaints } from "./incidents/complaints";
-import type { Complaint } from "./incidents/complaints";
+import { complaintOf, complaints } from "./incidents/incident-kinds";
+import type { Complaint } from "./incidents/incident-kinds";
 import type { MarkedKind, ProblemKind } from "./kind";
 import { kinds } from "./kinds";
-import { noneOfThese } from "./none";
+import { noneOfThese } from "./none-of-these";
 
 /** One problem, as plain data. It does not depend on a seed, whose problem changes whenever a generator does. */
 export type Problem = { readonly kind: string; readonly given: Data };

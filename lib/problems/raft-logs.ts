@@ -4,7 +4,7 @@ import { raft } from "../protocols/raft/complete";
 import { isUpToDate } from "../protocols/raft/raft";
 import type { LogEnd } from "../protocols/raft/raft";
 import { append, emptyLog } from "../structures/log";
-import * as is from "./checks";
+import * as is from "./validators";
 import { bootedFrom, DirectedRun } from "./directed-run";
 
 export type Log = readonly number[];

@@ -6,7 +6,7 @@ import type { Contract, Data, NodeId } from "../protocol";
 import type { Table, OptionsOf, ConfigOf } from "../options/table";
 import { readOptions } from "../options/table";
 
-export { listedLast } from "../options/card-properties";
+export { listedLast } from "../options/default-properties";
 export { Option, option, readOptions, refuse } from "../options/table";
 export type { ConfigOf, Members, OptionsOf, Range } from "../options/table";
 

@@ -7,7 +7,7 @@ import type { Data, NodeId, NodeView } from "../protocol";
 import { kindOf } from "../step";
 import { briefData, briefMessage, dataText } from "../trace/format-value";
 import { differences, truncateChanges, viewChanges } from "../trace/diff";
-import { ownFields } from "../model/own-fields";
+import { ownFields } from "../model/strip-internal-fields";
 import { viewOf } from "../trace/replay";
 import type { TraceEvent } from "../trace/trace";
 import type { Participants } from "./participants";

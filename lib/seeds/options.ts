@@ -1,5 +1,5 @@
 /** The options of `checkSeeds`. A protocol's `contract` holds its system model and its guarantees. */
-import { cardProperties } from "../options/card-properties";
+import { cardProperties } from "../options/default-properties";
 import { checkProperties } from "../options/common";
 import type { ProtocolOrProtocols, StatesOf } from "../model/node-states";
 import type { NotInferred } from "../model/state-types";

@@ -15,7 +15,7 @@ import type { Participants, ReplayFailure } from "./participants";
 import { prefixOf } from "./prefix";
 import type { Move, Schedule } from "./schedule";
 import { failsInTime } from "./shrink/in-time";
-import { notesOnTiming } from "./shrink/notes";
+import { notesOnTiming } from "./shrink/timing-notes";
 import { Referee, ShrinkBudget } from "./shrink/oracle";
 import { defaultMovesMax, mayOmitSteps, Reduction } from "./shrink/strategy";
 import { reproduceFailure } from "./shrink/trial";

@@ -6,7 +6,7 @@ import { frozenCopy, thawedCopy } from "../model/data";
 import type { Data, Out } from "../protocol";
 import { isSteps, remark } from "./operation";
 import type { LocalOut } from "./operation";
-import { fieldChangedInCopy, ownFields } from "../model/own-fields";
+import { fieldChangedInCopy, ownFields } from "../model/strip-internal-fields";
 import type { LocalOutcome } from "./steps";
 
 /** A callback's recorded outcome: null if it returned undefined, `[result]`, or the description of its error. */

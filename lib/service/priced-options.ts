@@ -2,7 +2,7 @@
 import { number } from "../draw/words";
 import { OptionError } from "../options/errors";
 import type { ServiceDesign } from "./design";
-import { costOf } from "./parts";
+import { costOf } from "./price-list";
 
 function priceText(extraCost: number): string {
   if (extraCost === 0) return "free";

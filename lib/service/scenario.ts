@@ -6,7 +6,7 @@ import { option } from "../options/table";
 import type { ConfigOf, TableFor } from "../options/table";
 import type { Millis } from "../protocol";
 import { serviceLimits } from "./limits";
-import { objectOf, wholeNumber } from "./parts";
+import { objectOf, wholeNumber } from "./price-list";
 
 /** A moment, or a range from which the seed picks one. */
 export type SceneTime = Millis | readonly [min: Millis, max: Millis];

@@ -2,7 +2,7 @@
  * Notices a node that gives a new request an id which it has used before, and sends it to a server with the option
  * `once`. The server cannot tell such a request from a late copy of the old one, but the simulator sees the sender.
  */
-import { deduplicating } from "../options/user-code";
+import { deduplicating } from "../options/user-function-registry";
 import type { Data, NodeId } from "../protocol";
 import type { Remarks } from "../step/types";
 import type { SimulatedNode } from "./node";

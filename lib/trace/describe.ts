@@ -4,7 +4,7 @@
  */
 import { sameData } from "../model/data";
 import type { Data } from "../protocol";
-import { ownFields } from "../model/own-fields";
+import { ownFields } from "../model/strip-internal-fields";
 import { dataText, messageText } from "./format-value";
 import type { TraceEvent } from "./trace";
 

@@ -5,7 +5,7 @@ import { show } from "../draw/show";
 import { verdictTable } from "../experiments/verdict-table";
 import type { ContractOptions, ExploreOptions } from "../verify/explore";
 import { readContract, withoutAssumptionText } from "../verify/explore/contract";
-import { failureNarrator } from "../narrators/failure/narrator";
+import { failureNarrator } from "../narrators/failure/choose-narrator";
 
 /** How to check the guarantees, as for `checkContract`. Default of `limits`: 50,000 states. */
 export type ContractCardOptions = Omit<ContractOptions, "switchOff">;

@@ -4,7 +4,7 @@ import type { FutureVerdict, PlayerModel } from "../draw/player/model";
 import type { CodeFile, RunLines } from "../line-coverage/model";
 import type { Millis, NodeId } from "../protocol";
 import type { NextMove } from "../seeds/schedule";
-import type { SampledRun } from "../service/picture/sample";
+import type { SampledRun } from "../service/picture/request-sample";
 import type { ServiceFault } from "../service/scenario";
 import type { Continuation, GuardRemoval, HandMove, Intervention, RunChange } from "./intervention";
 

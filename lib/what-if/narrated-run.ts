@@ -1,6 +1,6 @@
 /** A reader's changes to a narrated run: it goes on until its story has settled, and messages have the narrator's names. */
 import type { Narrator } from "../draw/narration/narrator";
-import { endOf, pendingAt } from "../draw/narration/settled";
+import { endOf, pendingAt } from "../draw/narration/is-outcome-final";
 import { attempt } from "../draw/narration/steps";
 import type { Millis } from "../protocol";
 import type { Traced } from "../trace/replay";
@@ -8,7 +8,7 @@ import { applyRunChange, isSimulation } from "./changes";
 import type { Changed } from "./changes";
 import type { RunChange } from "./intervention";
 import { lengthened } from "./simulation";
-import { isFailureNarrator } from "../narrators/failure/narrator";
+import { isFailureNarrator } from "../narrators/failure/choose-narrator";
 
 export interface ChangedStory extends Changed {
   /** The run as long as the changes alone make it. Further changes, and the checksums of links, start from it. */

@@ -18,8 +18,8 @@ import type {
 } from "./intervention";
 import { momentAt, timeAfter } from "./moment";
 import type { Moment } from "./moment";
-import { withPossibleFaults } from "./skipped";
-import type { FaultPlan } from "./skipped";
+import { withPossibleFaults } from "./skip-impossible-faults";
+import type { FaultPlan } from "./skip-impossible-faults";
 
 /** The result of `whatIf`: the changed run, and the time of the change. */
 export interface OtherFuture {

@@ -1,7 +1,7 @@
 /** Compares what a service's picture says with what its run does. The evidence is the run's series and records, not its events. */
 import type { ServiceDesign, ServiceResult, ServiceScene } from "distlab";
-import { headlineAt } from "../../lib/service/picture/headline";
-import { storyOf, type ServiceStop } from "../../lib/service/picture/stops";
+import { headlineAt } from "../../lib/service/picture/headline-metrics";
+import { storyOf, type ServiceStop } from "../../lib/service/picture/key-moments";
 import { recordService } from "../../lib/service/simulate";
 
 type Machine = ServiceResult["machines"][number];

@@ -2,7 +2,7 @@
 import { grading } from "distlab";
 import type { TestAPI } from "vitest";
 import { prepareAnswers } from "../../work/disk/answers";
-import { isExerciseStarted } from "../commands/exercise-ids";
+import { isExerciseStarted } from "../commands/exercise-arguments";
 import { courseFoldersOf, type CheckContext } from "../context";
 import { Writer } from "../terminal";
 import type { Flags } from "./flags";

@@ -1,6 +1,6 @@
 /** What `distlab check` prints for one exercise, as text or as JSON. */
 import { grading } from "distlab";
-import { terminalStyles } from "../commands/exercise-ids";
+import { terminalStyles } from "../commands/exercise-arguments";
 import type { CheckContext } from "../context";
 import type { Flags } from "./flags";
 

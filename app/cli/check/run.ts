@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { grading } from "distlab";
 import { answerOrStubPath, answerPath } from "../../work/disk/answers";
 import { learnersCores, openLearnersWork, type DiskCheckOptions } from "../../work/disk/grader";
-import { seedOffset, terminalStyles } from "../commands/exercise-ids";
+import { seedOffset, terminalStyles } from "../commands/exercise-arguments";
 import { courseFoldersOf, saveFailureReporter, type CheckContext } from "../context";
 import { StatusLine } from "../terminal";
 import { overrideFileOf, type Flags } from "./flags";

@@ -14,7 +14,7 @@ import { watchAnswers } from "../check/watch";
 import { courseFoldersOf, type Context } from "../context";
 import { exitCodes, UsageError } from "../errors";
 import { formatCount } from "../terminal";
-import { resolveExerciseIds, stageOption } from "./exercise-ids";
+import { resolveExerciseIds, stageOption } from "./exercise-arguments";
 
 export function define(command: Command, context: Context, finish: (exitCode: number) => void): void {
   command

@@ -3,11 +3,11 @@ import type { Command } from "commander";
 import { mkdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { writeAtomically } from "../../work/disk/files";
-import { writeGeneratedFiles } from "../../work/disk/generated-files";
+import { writeGeneratedFiles } from "../../work/disk/editable-generated-files";
 import type { Context } from "../context";
 import { CommandError, exitCodes } from "../errors";
 import { formatCount } from "../terminal";
-import { resolveExerciseIds, stageOption } from "./exercise-ids";
+import { resolveExerciseIds, stageOption } from "./exercise-arguments";
 
 interface Flags {
   /** The folder to write the autograder to. */

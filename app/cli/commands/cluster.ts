@@ -37,7 +37,7 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
           await (await import("../cluster/user-file")).runUserFileCluster(protocol, flags, context, processScript),
         );
       }
-      const { catalogue } = await import("../../cluster/catalogue");
+      const { catalogue } = await import("../../cluster/built-in-protocols");
       const entry = catalogue.find(({ name }) => name === protocol);
       if (entry === undefined) {
         throw new UsageError(

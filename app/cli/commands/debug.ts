@@ -11,7 +11,7 @@ import { makeFolder, readIfPresent } from "../../work/disk/files";
 import { courseFoldersOf, displayPath } from "../context";
 import type { Context } from "../context";
 import { CommandError } from "../errors";
-import { currentExerciseId, resolveExerciseId } from "./exercise-ids";
+import { currentExerciseId, resolveExerciseId } from "./exercise-arguments";
 
 export function define(command: Command, context: Context): void {
   command

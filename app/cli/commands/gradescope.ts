@@ -3,12 +3,12 @@ import { Option } from "commander";
 import type { Command } from "commander";
 import { basename, dirname, resolve } from "node:path";
 import { grading } from "distlab";
-import { replaceFile } from "../../work/disk/replace";
+import { replaceFile } from "../../work/disk/safe-overwrite";
 import type { GradescopeOptions } from "../../grade/portable/gradescope";
 import type { Context } from "../context";
 import { CommandError, exitCodes } from "../errors";
 import { formatCount } from "../terminal";
-import { resolveExerciseIds, stageOption } from "./exercise-ids";
+import { resolveExerciseIds, stageOption } from "./exercise-arguments";
 
 interface Flags extends GradescopeOptions {
   /** The path of the archive to write. */

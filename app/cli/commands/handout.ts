@@ -39,7 +39,7 @@ async function createHandout(
 ): Promise<number> {
   const { root, cwd, out: terminal } = context;
   const { writeHandout } = await import("../../grade/portable/handout");
-  const { parseReleases, warnOfLeftoverEdits, warnOfListedDesigns } = await import("./publishing");
+  const { parseReleases, warnOfLeftoverEdits, warnOfListedDesigns } = await import("./publishing-options");
   const releases = await parseReleases(release, context);
   await warnOfLeftoverEdits(context);
   warnOfListedDesigns(context, releases);

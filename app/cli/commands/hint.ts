@@ -1,12 +1,12 @@
 /** `distlab hint`: shows an exercise's next hint. */
 import type { Command } from "commander";
 import { grading } from "distlab";
-import { readStepCode } from "../../course/step-code";
+import { readStepCode } from "../../course/lab-step-code";
 import { answerOrStubPath } from "../../work/disk/answers";
 import { openLearnersWork } from "../../work/disk/grader";
 import { courseFoldersOf, saveFailureReporter } from "../context";
 import type { Context } from "../context";
-import { currentExerciseId, resolveExerciseId, resolveStep, terminalStyles } from "./exercise-ids";
+import { currentExerciseId, resolveExerciseId, resolveStep, terminalStyles } from "./exercise-arguments";
 
 interface Flags {
   readonly all?: true;

@@ -1,14 +1,14 @@
 /** `distlab list`: the chapters, the main path through each, and the learner's progress. */
 import type { Command } from "commander";
 import { formatCompletion, chapterCompletionOf, withMainTasks, withoutOptional } from "../../course/completion";
-import type { LabOffer } from "../../course/contract";
-import { CourseReader } from "../../course/course-reader";
-import { labOf, labOffersAfter } from "../../course/lab-offers";
+import type { LabOffer } from "../../course/api-types";
+import { CourseReader } from "../../course/read-contents";
+import { labOf, labOffersAfter } from "../../course/suggested-lab-stages";
 import { formatChapterDuration } from "../../course/reading-order";
 import { courseFoldersOf } from "../context";
 import type { Context } from "../context";
 import { alignColumns, formatCount } from "../terminal";
-import { isOfferDone, readStanding, type ChapterStanding, type Standing } from "./position";
+import { isOfferDone, readStanding, type ChapterStanding, type Standing } from "./learner-position";
 
 export function define(command: Command, context: Context): void {
   command

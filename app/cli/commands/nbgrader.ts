@@ -3,12 +3,12 @@ import type { Command } from "commander";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { writeGeneratedFiles } from "../../work/disk/generated-files";
-import type { AssignmentExercise } from "../../grade/nbgrader";
+import { writeGeneratedFiles } from "../../work/disk/editable-generated-files";
+import type { AssignmentExercise } from "../../grade/nbgrader-assignments";
 import type { Context } from "../context";
 import { exitCodes } from "../errors";
 import { formatCount } from "../terminal";
-import { resolveExerciseIds } from "./exercise-ids";
+import { resolveExerciseIds } from "./exercise-arguments";
 
 interface Flags {
   /** The folder to write the assignments to. */
@@ -34,7 +34,7 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
 }
 
 async function writeAssignments(args: readonly string[], flags: Flags, context: Context): Promise<number> {
-  const { assignmentNotebook, nbgraderConfiguration } = await import("../../grade/nbgrader");
+  const { assignmentNotebook, nbgraderConfiguration } = await import("../../grade/nbgrader-assignments");
   const ids = await resolveExerciseIds(context, args, true);
   const out = resolve(context.cwd, flags.out);
   const byChapter = groupByChapter(await inChapterOrder(ids, context.root));
@@ -53,7 +53,7 @@ async function writeAssignments(args: readonly string[], flags: Flags, context: 
 
 /** Sorts exercise ids in the order in which the chapters list them. Unlisted exercises come last. */
 async function inChapterOrder(ids: readonly string[], root: string): Promise<readonly string[]> {
-  const { CourseReader } = await import("../../course/course-reader");
+  const { CourseReader } = await import("../../course/read-contents");
   const chapters = await new CourseReader({ course: root, learner: root }).chapters();
   const listedIds = chapters.flatMap(({ exercises }) => exercises.map(({ id }) => id));
   return [...new Set([...listedIds.filter((id) => ids.includes(id)), ...ids])];
@@ -73,7 +73,7 @@ async function loadExercises(
   root: string,
 ): Promise<readonly AssignmentExercise[]> {
   const { makeJudge } = await import("../../grade/bundle-judge");
-  const { exerciseFiles } = await import("../../grade/nbgrader");
+  const { exerciseFiles } = await import("../../grade/nbgrader-assignments");
   const tempFolder = await mkdtemp(join(tmpdir(), "distlab-nbgrader-"));
   try {
     return await Promise.all(

@@ -1,8 +1,8 @@
 /** `distlab next`: the next steps of the main path, which leads through a chapter's text, exercises and problems. */
 import type { Command } from "commander";
 import { grading } from "distlab";
-import type { LabOffer } from "../../course/contract";
-import { labOf, labOffersAfter } from "../../course/lab-offers";
+import type { LabOffer } from "../../course/api-types";
+import { labOf, labOffersAfter } from "../../course/suggested-lab-stages";
 import { formatChapterDuration, inReadingOrder, isOptionalChapter, meantAmong } from "../../course/reading-order";
 import { finish } from "../../course/route";
 import { prepareAnswers } from "../../work/disk/answers";
@@ -11,9 +11,16 @@ import { ProgressRecords } from "../../work/progress-records";
 import { courseFoldersOf, displayPath, saveFailureReporter } from "../context";
 import type { Context } from "../context";
 import { UsageError } from "../errors";
-import { matchesChapter } from "./exercise-ids";
-import { chapterOfExercise, isOfferDone, latestChapter, nextExercise, openExercisesOf, readStanding } from "./position";
-import type { ChapterStanding, Standing } from "./position";
+import { matchesChapter } from "./exercise-arguments";
+import {
+  chapterOfExercise,
+  isOfferDone,
+  latestChapter,
+  nextExercise,
+  openExercisesOf,
+  readStanding,
+} from "./learner-position";
+import type { ChapterStanding, Standing } from "./learner-position";
 
 export function define(command: Command, context: Context): void {
   command

@@ -3,12 +3,12 @@
  * how well the learner's confidence matched the results (the calibration).
  */
 import type { Command } from "commander";
-import { describeCalibration, calibrationOf } from "../../course/calibration";
-import { CourseReader } from "../../course/course-reader";
-import { settledPredictions } from "../../course/questions";
+import { describeCalibration, calibrationOf } from "../../course/confidence-calibration";
+import { CourseReader } from "../../course/read-contents";
+import { settledPredictions } from "../../course/prediction-questions";
 import { DiskStore } from "../../work/disk/disk-store";
 import { ProgressRecords } from "../../work/progress-records";
-import type { SettledPrediction } from "../../course/contract";
+import type { SettledPrediction } from "../../course/api-types";
 import { courseFoldersOf } from "../context";
 import type { Context } from "../context";
 import { alignColumns } from "../terminal";

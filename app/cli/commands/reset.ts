@@ -9,7 +9,7 @@ import { backUpText } from "../../work/backups";
 import { courseFoldersOf, displayPath, saveFailureReporter } from "../context";
 import type { Context } from "../context";
 import { UsageError } from "../errors";
-import { resolveExerciseIds, matchesChapter } from "./exercise-ids";
+import { resolveExerciseIds, matchesChapter } from "./exercise-arguments";
 
 export function define(command: Command, context: Context): void {
   command

@@ -1,7 +1,7 @@
 /** `distlab seeds`: runs one simulation with many seeds, on all cores. */
 import { InvalidArgumentError, Option } from "commander";
 import type { Command } from "commander";
-import { usableCores } from "../../course/cores";
+import { usableCores } from "../../course/cpu-count";
 import type { Context } from "../context";
 import type { SeedsFlags } from "../user-file/seeds";
 

@@ -53,7 +53,7 @@ export function define(command: Command, context: Context): void {
     .addHelpText("after", helpFooter)
     .action(async (chapters: readonly string[], { out, name, solutions, release, oneFile }: Flags) => {
       const { findNotebook } = await import("../run/notebooks");
-      const { parseReleases, warnOfLeftoverEdits, warnOfListedDesigns } = await import("./publishing");
+      const { parseReleases, warnOfLeftoverEdits, warnOfListedDesigns } = await import("./publishing-options");
       if (oneFile !== undefined) {
         if (chapters.length > 0)
           throw new UsageError(`--one-file takes one chapter, and you also named ${chapters[0]!}`);

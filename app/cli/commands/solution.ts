@@ -6,7 +6,7 @@ import { NotFoundError } from "../../work/store";
 import { courseFoldersOf, displayPath, saveFailureReporter } from "../context";
 import type { Context } from "../context";
 import { CommandError } from "../errors";
-import { resolveExerciseId, resolveStep } from "./exercise-ids";
+import { resolveExerciseId, resolveStep } from "./exercise-arguments";
 
 interface Flags {
   /** Shows the solution even if the exercise has not been passed. */

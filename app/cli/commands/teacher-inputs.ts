@@ -23,7 +23,7 @@ export async function readTeacherInputs(flags: TeachersFlags, { cwd, root }: Con
   const { deadline, out } = flags;
   const { allMarks } = await import("../../grade/roster/manual-marks");
   const { parseDeadline } = await import("../../grade/roster/teacher-inputs");
-  const { correctionsFile, readCorrections } = await import("../../grade/roster/corrections");
+  const { correctionsFile, readCorrections } = await import("../../grade/roster/owner-corrections");
   const { grading } = await import("distlab");
   const deadlineTime = deadline === undefined ? undefined : parseDeadline(deadline);
   if (deadline !== undefined && deadlineTime === undefined) {

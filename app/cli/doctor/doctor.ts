@@ -7,8 +7,8 @@ import { exitCodes } from "../errors";
 import { alignColumns, StatusLine } from "../terminal";
 import type { Writer } from "../terminal";
 import type { Finding, FindingStatus } from "./findings";
-import { localMachine } from "./machine";
-import type { Machine } from "./machine";
+import { localMachine } from "./system-access";
+import type { Machine } from "./system-access";
 import { checkBuild, checkFolders, checkKernel, checkNode, checkPackages, checkPort } from "./required";
 import { checkDependencies, checkLearnersFolder, reinstallAdvice, isCheckout } from "./package";
 import {

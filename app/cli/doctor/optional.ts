@@ -3,12 +3,12 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import { faultOfGitVersion } from "../../course/git";
 import { isSupportedEtcd } from "../../etcd/servers";
-import { diagnoseBubblewrap } from "../../grade/namespaces";
+import { diagnoseBubblewrap } from "../../grade/diagnose-bubblewrap";
 import { jupyterDataFolder } from "../../kernel/kernelspec";
 import type { Environment } from "../terminal";
 import { okFinding, optionalFinding } from "./findings";
 import type { Finding } from "./findings";
-import type { Machine } from "./machine";
+import type { Machine } from "./system-access";
 
 /** How to install a program on each system. Without `brew` or `windows`, it is not available there. */
 interface InstallSources {

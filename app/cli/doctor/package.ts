@@ -5,7 +5,7 @@
 import { dirname, join } from "node:path";
 import { okFinding, missingFinding } from "./findings";
 import type { Finding } from "./findings";
-import type { Machine } from "./machine";
+import type { Machine } from "./system-access";
 
 export const reinstallAdvice = "install the course again, as you did before";
 

@@ -4,7 +4,7 @@ import type { Kernel } from "../context";
 import { formatDuration } from "../terminal";
 import { okFinding, missingFinding } from "./findings";
 import type { Finding } from "./findings";
-import type { Machine } from "./machine";
+import type { Machine } from "./system-access";
 
 const minNodeVersion = [20, 19] as const;
 const testedNodeVersions = ["20", "22", "24"];

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { HeadlessKernel } from "../../browser-kernel/headless";
 import type { Kernel } from "../context";
-import { localMachine } from "../doctor/machine";
+import { localMachine } from "../doctor/system-access";
 import { findChromium } from "../doctor/optional";
 import { CommandError } from "../errors";
 import type { Environment } from "../terminal";

@@ -1,7 +1,7 @@
 /** Formats the report of `distlab run`: one line for a notebook that passed, and details for one that failed. */
 import { stripVTControlCharacters } from "node:util";
 import { multilineText } from "../../notebook/canonical";
-import { describeDifference } from "../../notebook/compare";
+import { describeDifference } from "../../notebook/compare-outputs";
 import { cellOutputText } from "../../notebook/output-text";
 import type { CellReport, NotebookReport } from "../../notebook/run";
 import { formatCount, formatDuration } from "../terminal";

@@ -1,9 +1,9 @@
 /** Runs the notebooks of `distlab run` in parallel, each in its own kernel, and prints the results. */
 import { basename, dirname, join } from "node:path";
-import { usableCores } from "../../course/cores";
+import { usableCores } from "../../course/cpu-count";
 import { ChapterCopies } from "../../work/disk/chapter-copies";
 import { notebookWorkingFolder, workingFolder } from "../../course/folders";
-import { pathCleaner } from "../../notebook/normalise";
+import { pathCleaner } from "../../notebook/normalise-outputs";
 import { reuseUnchangedOutputs, runNotebook } from "../../notebook/run";
 import { takeNotebookNotice } from "../../notebook/notice";
 import { readNotebook as readPage } from "../../notebook/notebook";

@@ -1,10 +1,10 @@
 /** A learner's feedback, as Markdown and HTML. */
-import { predictionVerdict } from "../../../lib/grade/feedback/report-choices";
+import { predictionVerdict } from "../../../lib/grade/feedback/select-report-parts";
 import type { CheckResult, ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
 import { isUnchecked } from "../../../lib/grade/stages";
-import { costLines } from "./costs";
+import { costLines } from "./design-costs";
 import { checkText, pointsText } from "./formats";
-import { escapeXml } from "../../course/xml";
+import { escapeXml } from "../../course/escape-xml";
 import { totalOf } from "../roster/teacher-inputs";
 import { fencedCodeBlock, htmlPage, escapeMarkdown } from "./markup";
 

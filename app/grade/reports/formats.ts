@@ -10,8 +10,8 @@ import {
   condenseRunLines,
 } from "../../../lib/grade/feedback/explain";
 import type { CheckResult, ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
-import { escapeXml } from "../../course/xml";
-import { costLines } from "./costs";
+import { escapeXml } from "../../course/escape-xml";
+import { costLines } from "./design-costs";
 
 /** Whether a check did not run because an earlier stage failed. It gives no points, but has not failed. */
 export const isUnreached = ({ stage }: CheckResult, { checks }: ExerciseResult): boolean =>

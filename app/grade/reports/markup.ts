@@ -1,5 +1,5 @@
 /** Shared helpers of the reports: Markdown escaping and the HTML page template. */
-import { escapeXml } from "../../course/xml";
+import { escapeXml } from "../../course/escape-xml";
 
 /** Escapes text for Markdown. */
 export const escapeMarkdown = (text: string): string =>

@@ -3,7 +3,7 @@
  * Teachers' scripts rely on the plain values and the column order of `scores.csv`, so add new columns at the end.
  */
 import type { Measure, SubmissionResult } from "../../../lib/grade/result";
-import { costOf } from "./costs";
+import { costOf } from "./design-costs";
 import { formulaSafeCsv, spreadsheetFile } from "./csv";
 import type { Cell } from "./csv";
 import { totalOf } from "../roster/teacher-inputs";

@@ -4,7 +4,7 @@
  */
 import { digest } from "../../work/disk/files";
 import type { AnswerFile } from "../judge";
-import { escapeXml } from "../../course/xml";
+import { escapeXml } from "../../course/escape-xml";
 import { htmlPage } from "./markup";
 
 interface ComparedAnswer {

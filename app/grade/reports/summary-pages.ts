@@ -3,10 +3,10 @@
  * answers, `mistakes` lists who made each known mistake, and `frequent` has those to discuss in class.
  */
 import { cutInTheMiddle } from "../../../lib/grade/feedback/explain";
-import { escapeXml } from "../../course/xml";
+import { escapeXml } from "../../course/escape-xml";
 import { fencedCodeBlock, htmlPage, escapeMarkdown } from "./markup";
 import type { FrequentMistake } from "./frequent-mistakes";
-import { remarkLines } from "./remarks";
+import { remarkLines } from "./teacher-remarks";
 import type { ClassSummary } from "./summary";
 
 /** A warning for the top of an incomplete report, which would otherwise look complete. */

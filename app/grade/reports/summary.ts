@@ -2,12 +2,12 @@
 import type { ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
 import { failingChecks, failingMessages } from "../batch";
 import type { KnownMistake, MistakesByExercise } from "../batch";
-import { costOf } from "./costs";
+import { costOf } from "./design-costs";
 import { hasFailed, isUnreached } from "./formats";
 import { frequentMistakes } from "./frequent-mistakes";
 import type { FrequentMistake } from "./frequent-mistakes";
-import { allRemarks } from "./remarks";
-import type { Remark } from "./remarks";
+import { allRemarks } from "./teacher-remarks";
+import type { Remark } from "./teacher-remarks";
 
 /** How often each check failed, and which known mistakes the failing answers resemble. */
 export interface ClassSummary {

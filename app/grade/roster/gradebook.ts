@@ -8,7 +8,7 @@
 import type { SubmissionResult } from "../../../lib/grade/result";
 import { csvFile } from "../reports/csv";
 import { awaitsGrade, problemsOf } from "../reports/formats";
-import { escapeXml } from "../../course/xml";
+import { escapeXml } from "../../course/escape-xml";
 import { totalOf } from "./teacher-inputs";
 import { findWorksheetColumns } from "./moodle";
 import type { WorksheetColumns } from "./moodle";

@@ -3,7 +3,7 @@ import type { SubmissionResult } from "../../../lib/grade/result";
 import type { Batch } from "../batch";
 import { abbreviateList } from "../submissions/answers";
 import type { Mark } from "./manual-marks";
-import type { Corrections } from "./corrections";
+import type { Corrections } from "./owner-corrections";
 import { matchToRoster } from "./matching";
 import type { MatchedBatch } from "./matching";
 import type { Owners } from "./owners";

@@ -3,7 +3,7 @@
  * of the name may be a partner's, or show that the matched login is only a word of a classmate's name.
  */
 import { foldedName } from "../submissions/names";
-import { covers, createMentionFinder, outermost, type Mention } from "./mentions";
+import { covers, createMentionFinder, outermost, type Mention } from "./name-mentions";
 import { createOwnerFinder, memberSeparatorPattern, stopWordsOf, teamMateFinder } from "./owners";
 import type { OwnerOptions, Owners } from "./owners";
 import { hasNameMismatch, wordsOf, type Person } from "./people";

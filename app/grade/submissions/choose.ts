@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { transform } from "esbuild";
 import { exerciseFiles } from "../../../lib/grade/loader";
-import { isUntouched } from "../../course/released-stubs";
+import { isUntouched } from "../../course/unedited-stubs";
 import type { AnswerFile } from "../judge";
 
 /** A file, or the cells of a notebook, that may be the answer to an exercise. */

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { chmodSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { MessageChannel, Worker } from "node:worker_threads";
-import { usableCores } from "../../course/cores";
+import { usableCores } from "../../course/cpu-count";
 import { sharedBytes, type CompilerThreadOptions } from "../threads/thread-messages";
 import { cacheFolder, CellCache, courseCacheFolder, entryName, entryNamePattern, entryText } from "./cell-cache";
 import { isTrustedCourseCache, type Compilation } from "./cell-cache";

@@ -4,8 +4,8 @@
  */
 import type ts from "typescript";
 import type { CellRemark, TypeErrorPolicy } from "./compiled-cell";
-import { findAbsentEventFields } from "./event-fields";
-import { nodeAt } from "./fork-additions";
+import { findAbsentEventFields } from "./misnamed-event-fields";
+import { nodeAt } from "./typescript-fork-shims";
 import type { TypeScript } from "./tslab";
 
 /** TypeScript's diagnostic codes below this number are syntax errors, except for `earlyTypeErrors`. */
@@ -71,7 +71,7 @@ function receiverOf(typescript: TypeScript, program: ts.Program, { file, start }
 /**
  * Errors that right code gets as often as wrong code. `states.A.log` throws by itself if the state is null. And a
  * `filter` with `&&` does not narrow a trace's events, so a field that some kind of event has may be read;
- * `event-fields.ts` finds the reads that mislead.
+ * `misnamed-event-fields.ts` finds the reads that mislead.
  */
 function isNoise(typescript: TypeScript, program: ts.Program, error: ts.Diagnostic): boolean {
   if (error.code !== unknownPropertyCode && !possiblyNullCodes.has(error.code)) return false;

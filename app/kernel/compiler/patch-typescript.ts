@@ -1,6 +1,6 @@
 /** Overrides functions of the TypeScript module that tslab loads. */
 import type ts from "typescript";
-import { forkAdditions } from "./fork-additions";
+import { forkAdditions } from "./typescript-fork-shims";
 
 export type TypeScript = typeof ts;
 

@@ -8,7 +8,7 @@ import { readPrediction } from "../../notebook/prediction";
 import type { Message } from "../protocol/messages";
 import type { CellExecution } from "../runtime/cell-execution";
 import type { ExecutionState, Outcome } from "../runtime/cell-runner";
-import { markPrediction, recordPractice, type WrittenAnswer } from "./written-answers";
+import { markPrediction, recordPractice, type WrittenAnswer } from "./record-answers";
 
 /** `practise` shows the reader's answers under this type. */
 const answersMime = "application/vnd.distlab.answers+json";
@@ -64,7 +64,7 @@ export class Guidance {
     if (error.ename !== "TypeScriptError" || names === null) return failure;
     const traceback = [...error.traceback];
     // The analysis of dependencies has a parser, which would delay the kernel's start.
-    const promise = import("./cells-above").then(({ adviceOnCellsAbove }) =>
+    const promise = import("./needed-cells").then(({ adviceOnCellsAbove }) =>
       traceback.unshift(...adviceOnCellsAbove({ code, cellId, names }, this.#ranCode)),
     );
     const outcome = (): Outcome => ({ ...failure, error: { ...error, traceback } });

@@ -3,7 +3,7 @@
  * also works without one.
  */
 import { inspect } from "node:util";
-import { allowCounters } from "../../../lib/line-coverage/marks";
+import { allowCounters } from "../../../lib/line-coverage/counter-runtime";
 import { currentCell } from "./async-context";
 import { CommandFailed } from "./shell-commands";
 import { ErrorReporter } from "../errors/error-reporter";

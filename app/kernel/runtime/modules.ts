@@ -5,7 +5,7 @@ import { dirname, isAbsolute, join, sep } from "node:path";
 import { courseRoot, libraryFolder } from "../../course/paths";
 import { chaptersFolderIn, versionOf } from "../compiler/polled-files";
 import type { SideOutput } from "../compiler/tslab";
-import { Importers } from "./importers";
+import { Importers } from "./import-graph";
 
 /** A compiled file that has been loaded, or is being loaded. */
 interface LoadedModule {

@@ -1,6 +1,6 @@
 /** Makes `check(id)` in a cell count as progress, as a check in the page or the terminal does. */
 import { resolve } from "node:path";
-import type { ExerciseResult } from "../../course/contract";
+import type { ExerciseResult } from "../../course/api-types";
 
 const warnUnsaved = (path: string, code: string): void =>
   console.warn(`Your points could not be saved in ${path} (${code}).`);

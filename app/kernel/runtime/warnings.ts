@@ -1,4 +1,4 @@
-/** The warnings that are printed before a cell runs. The page finds their lines in this text (page/model/errors.ts). */
+/** The warnings that are printed before a cell runs. The page finds their lines in this text (page/model/error-lines.ts). */
 import type { BuiltinUse, CellRemark, CompiledCell } from "../compiler/compiled-cell";
 
 const maxTypeWarnings = 5;

@@ -2,8 +2,8 @@
  * A Jupyter widget for a prediction, the multiple-choice question that a chapter asks before a run. The answer is saved
  * with the learner's progress, as on the course's page, and not in the notebook.
  */
-import { confidencePercentsFor } from "../../course/calibration";
-import type { Prediction } from "../../course/contract";
+import { confidencePercentsFor } from "../../course/confidence-calibration";
+import type { Prediction } from "../../course/api-types";
 import { findCourseFolders } from "../../course/folders";
 import { currentChoiceText, type PredictionSolution, type Question } from "../../notebook/prediction";
 import { DiskStore } from "../../work/disk/disk-store";

@@ -9,10 +9,10 @@
  *
  * Nothing is run here, and parsed cells are cached: it takes a few milliseconds for a whole chapter.
  */
-import { simulateCell } from "./values";
-import type { CellCode, Input, MutableKernelValues, Snapshot, KernelValues } from "./values";
+import { simulateCell } from "./value-fingerprints";
+import type { CellCode, Input, MutableKernelValues, Snapshot, KernelValues } from "./value-fingerprints";
 
-export { simulateFailedCell } from "./values";
+export { simulateFailedCell } from "./value-fingerprints";
 
 export { simulateCell, type CellCode, type MutableKernelValues, type Snapshot, type KernelValues };
 

@@ -1,8 +1,8 @@
 /** Selects the page's backend: the server or, on a static site, the browser. */
-import type { ReadersWork } from "../../work/readers-work";
+import type { ReadersWork } from "../../work/work-api";
 import { isSite } from "./site/site";
-import { serverBaseUrl } from "./address";
-import type { RequestOptions } from "./address";
+import { serverBaseUrl } from "./server-url";
+import type { RequestOptions } from "./server-url";
 import type { ChapterKernel } from "./kernel";
 
 type ServerModule = typeof import("./server");

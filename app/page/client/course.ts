@@ -1,9 +1,9 @@
 /** The API for the course and the reader's work, which is stored on the server or, on a static site, in the browser. */
-import type { Execution } from "../../course/contract";
-import type { ReadersWork } from "../../work/readers-work";
+import type { Execution } from "../../course/api-types";
+import type { ReadersWork } from "../../work/work-api";
 import { readersWork, request } from "./backend";
 
-export { titleFromId } from "./title";
+export { titleFromId } from "./notebook-title";
 
 export type {
   Chapter,
@@ -21,7 +21,7 @@ export type {
   SettledPrediction,
   ReferenceSolution,
   AnswerTypeError,
-} from "../../course/contract";
+} from "../../course/api-types";
 
 /** "14-raft-election" → "14". Empty for a notebook without a number. */
 export function chapterNumberOf(id: string): string {

@@ -13,7 +13,7 @@ import {
 } from "../../../lib/grade/processes/messages";
 import type { FromCellsWorker, PublishedExercises, ToCellsWorker } from "../../browser-kernel/messages";
 import { courseRoot as root } from "../../browser-kernel/worker-scope";
-import type { ExerciseResult } from "../../course/contract";
+import type { ExerciseResult } from "../../course/api-types";
 import type { TabCompiler } from "./compiler";
 import { outOfMemoryReason, startWorker, type KernelFiles, type StartWorker } from "./worker";
 

@@ -1,5 +1,5 @@
 /** Exposes the in-browser kernel as a global, for `distlab run --kernel browser`, which drives a headless browser. */
-import { startIsolatedWorker } from "./frame-worker";
+import { startIsolatedWorker } from "./sandboxed-worker";
 import type { Message } from "./kernel";
 import { TabKernel } from "./tab-kernel";
 import { type KernelFiles } from "./worker";

@@ -1,5 +1,5 @@
 /** Opens kernels in this tab: a chapter's on a static site, and a sandboxed one for code from a link. */
-import { frameWorkerStarter } from "./frame-worker";
+import { frameWorkerStarter } from "./sandboxed-worker";
 import type { ChapterKernel } from "./kernel";
 import { chapterCompiler } from "./site/compiler";
 import { compiledCells, isSite, siteFiles } from "./site/site";
@@ -7,7 +7,7 @@ import { whenIdleAfterRun } from "../lazy-render";
 import { earlyEvents } from "../state/hydration/early-events";
 import { TabKernel } from "./tab-kernel";
 import { type KernelFiles } from "./worker";
-import { serverBaseUrl } from "./address";
+import { serverBaseUrl } from "./server-url";
 
 /** The open chapter's kernel, if it runs in this tab. */
 let currentKernel: TabKernel | null = null;

@@ -4,7 +4,7 @@
  */
 import { ServerConnection } from "@jupyterlab/services/lib/serverconnection";
 import { RequestError } from "./request-error";
-import { serverBaseUrl, type RequestOptions } from "./address";
+import { serverBaseUrl, type RequestOptions } from "./server-url";
 
 export const serverSettings: ServerConnection.ISettings = ServerConnection.makeSettings({
   baseUrl: serverBaseUrl,

@@ -9,14 +9,14 @@ import type {
   CourseMap,
   ExerciseFile,
   ExerciseResult,
-} from "../../course/contract";
+} from "../../course/api-types";
 import { hasPage } from "../../course/notebook-ids";
 import { inReadingOrder } from "../../course/reading-order";
-import type { NotebookModel, ReadersWork } from "../../work/readers-work";
+import type { NotebookModel, ReadersWork } from "../../work/work-api";
 import { RequestError } from "./request-error";
 import { request } from "./server-request";
-import { titleFromId } from "./title";
-import { escapePath, type RequestOptions } from "./address";
+import { titleFromId } from "./notebook-title";
+import { escapePath, type RequestOptions } from "./server-url";
 import { isObject } from "../../notebook/json";
 
 /** @throws RequestError for anything but 2xx */

@@ -2,7 +2,7 @@
  * Starts all of the page's workers. A worker boots from a tiny `data:` URL and receives its script by message, which
  * works from a server, a file or an iframe. Its origin is opaque, so its code cannot reach the reader's storage.
  */
-import { browserRequirements } from "../browsers";
+import { browserRequirements } from "../supported-browsers";
 
 export const bootstrapUrl = `data:text/javascript,${encodeURIComponent("onmessage = ({ data }) => (0, eval)(data)")}`;
 

@@ -4,7 +4,7 @@ import { statementsOf } from "../../notebook/dependencies/parse-cell";
 import { isObject } from "../../notebook/json";
 import type { Cell } from "../../notebook/notebook";
 import type { ChapterKernel, Completions } from "../client/kernel";
-import { importEditOf, libraryNames } from "./library-names";
+import { importEditOf, libraryNames } from "./auto-import";
 
 type Kernel = Pick<ChapterKernel, "ask" | "complete">;
 

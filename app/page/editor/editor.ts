@@ -33,8 +33,8 @@ import {
   placeholder,
   type KeyBinding,
 } from "@codemirror/view";
-import type { ErrorMark } from "../model/errors";
-import { foldedRangeOf, folding, withFold, type FoldOptions } from "./fold";
+import type { ErrorMark } from "../model/error-lines";
+import { foldedRangeOf, folding, withFold, type FoldOptions } from "./fold-imports";
 import { kernelHelp, suppressCompletion, type HelperCode, type KernelHelp } from "./kernel-help";
 import { markedLines } from "./marked-lines";
 import { editorTheme } from "./theme";

@@ -43,7 +43,7 @@ async function fetchImports(help: KernelHelp, context: CompletionContext): Promi
   const isVariable = syntaxTree(context.state).resolveInner(context.pos, -1).name === "VariableName";
   if (word === null || !isVariable || word.text.includes(".") || (word.text.length < 3 && !context.explicit))
     return null;
-  const { importingCompletion, libraryNames } = await import("./library-names");
+  const { importingCompletion, libraryNames } = await import("./auto-import");
   return { from: word.from, options: (await libraryNames(help, word.text)).map(importingCompletion) };
 }
 

@@ -3,7 +3,7 @@
  * avoids a layout shift.
  */
 import type { EditorOptions } from "./editor";
-import { foldedRangeOf, importsLabel, type FoldOptions } from "./fold";
+import { foldedRangeOf, importsLabel, type FoldOptions } from "./fold-imports";
 import { isMarkedLine, markedLineClass } from "./marked-lines";
 import { hangingIndentOf } from "./wrap";
 

@@ -8,7 +8,7 @@ import { highlightTree } from "@lezer/highlight";
 import { signal, type ReadonlySignal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import type { CodeFile, Hit } from "../../../lib/line-coverage/model";
-import { linesOf, type Line } from "../../../lib/line-coverage/reading";
+import { linesOf, type Line } from "../../../lib/line-coverage/hits-to-lines";
 import { codeHighlightStyle } from "../editor/theme";
 import { whenIdle } from "../lazy-render";
 

@@ -1,7 +1,7 @@
 /** Reads a link against the version of its chapter that the sender had. */
-import { codeVersionOf } from "../../course/released-chapters";
+import { codeVersionOf } from "../../course/earlier-chapter-versions";
 import type { Notebook } from "../../notebook/notebook";
-import { decodeLink, type DecodedLink, type SharedCell } from "./link";
+import { decodeLink, type DecodedLink, type SharedCell } from "./share-link";
 import type { LinkAddress } from "./link-address";
 import { linkFingerprintIn, sourceVersionsOf } from "./shared-cells";
 
@@ -13,7 +13,7 @@ export interface ResolvedLink {
 
 /** The released code that a link refers to. Undefined if the sender had a chapter that was not released. */
 async function sendersChapter(chapter: string, address: LinkAddress, link: DecodedLink): Promise<Notebook | undefined> {
-  const versions = (await import("./releases")).releasedVersionsOf(chapter);
+  const versions = (await import("./earlier-versions")).releasedVersionsOf(chapter);
   // Format versions 2 to 5 made links that do not name their code, in the link formats 1 to 4.
   if (link.codeVersion === undefined) return versions.get(Number(address.version) + 1);
   return [...versions.values()].findLast((version) => codeVersionOf(version) === link.codeVersion);

@@ -22,7 +22,7 @@ async function sentenceOf(data: MimeBundle): Promise<string> {
   const text = textOf(data) ?? "A drawing.";
   if (isObject(chart) && typeof chart["description"] === "string") return firstSentence(chart["description"]);
   if (service !== undefined)
-    return import("../service/sentence")
+    return import("../service/screen-reader-text")
       .then(({ sentenceOfService }) => sentenceOfService(service))
       .catch(() => firstSentence(text));
   const narration = isObject(player) ? player["narration"] : undefined;

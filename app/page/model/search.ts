@@ -5,7 +5,7 @@
 import MiniSearch from "minisearch";
 import { stemmer } from "stemmer";
 import { nearest } from "../../../lib/options/nearest";
-import type { SearchIndexEntry } from "../../course/contract";
+import type { SearchIndexEntry } from "../../course/api-types";
 
 /** Splits text into lower-case words without accents. "Two-phase" is two words; "serialisable" is "serializable". */
 function tokenize(text: string): readonly string[] {

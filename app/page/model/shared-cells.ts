@@ -1,10 +1,10 @@
 /** Selects the cells that a link needs to reproduce the sender's result, and rebuilds the notebook from them. */
-import { codeVersionOf } from "../../course/released-chapters";
+import { codeVersionOf } from "../../course/earlier-chapter-versions";
 import { emptyKernelValues, planOf, snapshots, type CellCode } from "../../notebook/dependencies/analysis";
 import { controlsAsOutputs, changedControls } from "./control";
-import type { LinkPayload, SharedCell } from "./link";
+import type { LinkPayload, SharedCell } from "./share-link";
 import { type Notebook } from "../../notebook/notebook";
-import { updateCell, indexOf, insertAt } from "./operations";
+import { updateCell, indexOf, insertAt } from "./cell-operations";
 import { codeCellsOf } from "./cell-code";
 import { isObject } from "../../notebook/json";
 

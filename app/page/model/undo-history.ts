@@ -1,6 +1,6 @@
 /** Undo and redo of cell operations: a bounded list of snapshots of the notebook's cells. */
 import type { Notebook } from "../../notebook/notebook";
-import { restore, type CellsSnapshot } from "./operations";
+import { restore, type CellsSnapshot } from "./cell-operations";
 
 export interface UndoHistory {
   readonly past: readonly CellsSnapshot[];

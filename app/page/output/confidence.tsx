@@ -1,6 +1,6 @@
 /** The buttons with which a reader says how sure they are of a prediction, in a chapter's question or an exercise. */
 import type { JSX } from "preact";
-import { confidencePercentsFor } from "../../course/calibration";
+import { confidencePercentsFor } from "../../course/confidence-calibration";
 
 interface Properties {
   readonly label: string;

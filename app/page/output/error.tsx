@@ -1,7 +1,7 @@
 /** A cell's error or warnings: the messages, their lines, and an error's collapsed stack trace. */
 import type { JSX } from "preact";
 import { stripAnsi } from "../../notebook/ansi";
-import { compilerMarks, errorMarksOf, splitWarnings, type ErrorValue, type ErrorMark } from "../model/errors";
+import { compilerMarks, errorMarksOf, splitWarnings, type ErrorValue, type ErrorMark } from "../model/error-lines";
 import { Ansi, TextOutput } from "./text";
 
 interface Properties {

@@ -2,7 +2,7 @@
 import type { ComponentChildren, JSX } from "preact";
 import { isObject } from "../../notebook/json";
 import { pageEnvironment } from "../environment";
-import { ShadowContent, svgSizeOf } from "./shadow";
+import { ShadowContent, svgSizeOf } from "./shadow-dom";
 import { InlineMarkdown } from "./inline-markdown";
 
 function FigureLayout({ svg, variant }: { svg: string; variant: "wide" | "narrow" | undefined }): JSX.Element {

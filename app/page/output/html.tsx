@@ -8,7 +8,7 @@ import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { pageEnvironment } from "../environment";
 import { currentCourse } from "../state/course/course";
 import { theme } from "../theme";
-import { ShadowContent } from "./shadow";
+import { ShadowContent } from "./shadow-dom";
 
 const initialHeight = 40;
 const maxHeight = 4000;

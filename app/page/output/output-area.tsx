@@ -15,7 +15,7 @@ import {
   vegaLiteMime,
   vegaMime,
 } from "../../notebook/display";
-import type { ErrorMark } from "../model/errors";
+import type { ErrorMark } from "../model/error-lines";
 import { joinMultiline, type MimeBundle, type Output } from "../../notebook/notebook";
 import type { PredictionSolution } from "../../notebook/prediction";
 import { pageEnvironment } from "../environment";
@@ -28,11 +28,11 @@ import { FigureOutput } from "./figure";
 import { HtmlOutput } from "./html";
 import { PlayerOutput } from "../player/output";
 import { StaticRun } from "../player/static-run";
-import { VerdictTable } from "../player/verdicts";
+import { VerdictTable } from "../player/verdict-table";
 import { PredictOutput } from "./predict";
-import { ProblemOutput } from "./problem";
-import { ServiceOutput } from "./service";
-import { ShadowContent, svgSizeOf } from "./shadow";
+import { ProblemOutput } from "./practice-problem";
+import { ServiceOutput } from "./service-player";
+import { ShadowContent, svgSizeOf } from "./shadow-dom";
 import { TextOutput } from "./text";
 import { isObject, type Json } from "../../notebook/json";
 

@@ -9,7 +9,14 @@ import { timeOf } from "../../../lib/draw/player/playback";
 import type { NextStep, Possibilities } from "../../../lib/what-if/messages";
 import type { WhatIf } from "../state/running/what-if";
 import { MenuList, moveMenuFocus, useOpenMenu, type MenuItem } from "../views/common/menu";
-import { interventionFor, isLostAlready, nearestLinkOf, movesInvolving, menuTitleOf, menuLabelsOf } from "./choices";
+import {
+  interventionFor,
+  isLostAlready,
+  nearestLinkOf,
+  movesInvolving,
+  menuTitleOf,
+  menuLabelsOf,
+} from "./context-menu-entries";
 import type { TargetHit } from "./hit-testing";
 
 /** The number of moves that fit in the menu. The "What next …" panel lists all of them. */

@@ -6,7 +6,7 @@
  * On a phone the drawing can be taller than the screen, so the buttons, the task and the change stand above it.
  * `--if-edited` is set if the code behind the run differs from the course's.
  */
-import { stopButtonsStyle } from "./stop-buttons";
+import { stopButtonsStyle } from "./back-next-buttons";
 
 export const storyStyle = `${stopButtonsStyle}
 .dln-head{font-size:var(--player-size,.8125rem)}

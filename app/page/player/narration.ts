@@ -5,11 +5,11 @@
 import { splitAtBrokenRule, splitAtNames, type Stop } from "../../../lib/draw/narration/model";
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { html } from "../../../lib/draw/player/view/dom";
-import { setLive } from "../../../lib/draw/player/view/live";
-import { machineColour } from "../../../lib/draw/narration/values";
-import { StopButtons } from "./stop-buttons";
+import { setLive } from "../../../lib/draw/player/view/aria-live";
+import { machineColour } from "../../../lib/draw/narration/value-colours";
+import { StopButtons } from "./back-next-buttons";
 import { storyStyle } from "./narration-style";
-import { setText, TryIt } from "./try-it";
+import { setText, TryIt } from "./try-it-button";
 
 interface StoryActions {
   move(direction: 1 | -1): void;

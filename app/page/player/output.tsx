@@ -20,9 +20,9 @@ import { lazyComponent } from "../views/common/lazy-component";
 import { ChangedRunHeader, ChangedRunMenu } from "./changed-run";
 import { announcementOf } from "./changed-run-text";
 import type { PagePlayer } from "./page-player";
-import type { LongRunSource, PlayerHooks, PlayerRuns } from "./runs";
+import type { LongRunSource, PlayerHooks, PlayerRuns } from "./player-props";
 import type { TargetClick } from "./context-menu";
-import { useStopEvents } from "./use-stop-events";
+import { useStopEvents } from "./use-clicker";
 import { isObject } from "../../notebook/json";
 
 const loadCodePanel = (): Promise<typeof import("../lines/player-code-panel")> => import("../lines/player-code-panel");

@@ -1,7 +1,7 @@
 /**
  * The page's subclass of the library's player. It tracks which run and step are shown, and navigates between them. A
  * "side" is the original run ("before") or the run with the reader's changes ("after"). A "band" is a range of
- * repetitive steps, folded into one. A long run is loaded from the kernel one "part" at a time (part-loader.ts). The
+ * repetitive steps, folded into one. A long run is loaded from the kernel one "part" at a time (long-run-paging.ts). The
  * drawing is in panes.ts, and the elements around it are in shell.ts. A model's `beyond` says whether the run has
  * earlier or later steps than the loaded part. The inherited `untouched` shows the whole run, until the reader first
  * plays or steps.
@@ -14,17 +14,17 @@ import { notesOf, Player, prefersReducedMotion } from "../../../lib/draw/player/
 import { Panel } from "../../../lib/draw/player/view/panel";
 import type { OtherPart } from "../../../lib/what-if/messages";
 import type { SeekTarget, SavedPlayerState, ScaleChange, RunSide, StoryPlace } from "../state/running/what-if";
-import type { Band } from "./folding";
+import type { Band } from "./fold-repeated-rounds";
 import { PageControls } from "./page-controls";
 import type { PageDiagram } from "./page-diagram";
 import { Panes } from "./panes";
-import { PartLoader, type StepRequest } from "./part-loader";
+import { PartLoader, type StepRequest } from "./long-run-paging";
 import { ViewSwitch } from "./view-switch";
-import { oppositeSide, stepIndexOfEvent, type LongRunSource, type PlayerHooks, type PlayerRuns } from "./runs";
+import { oppositeSide, stepIndexOfEvent, type LongRunSource, type PlayerHooks, type PlayerRuns } from "./player-props";
 import { PlayerShell } from "./shell";
 import { locateMarkedEvents, sliderFractionOf, sliderValue, type MarkedEvent } from "./slider-positions";
 import { StepFigure } from "./step-figure";
-import { isPresenting, onStopKey } from "./stop-buttons";
+import { isPresenting, onStopKey } from "./back-next-buttons";
 import { Story } from "./narration";
 import { hitTest, type TargetHit } from "./hit-testing";
 

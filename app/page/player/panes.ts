@@ -8,10 +8,10 @@ import { stepAtHeight } from "../../../lib/draw/player/playback";
 import { html } from "../../../lib/draw/player/view/dom";
 import type { RunSide } from "../state/running/what-if";
 import { applyFilters, fitModelToWidth, scalesForHeight, squeezeModel } from "./fit";
-import { foldRepetitions, type Band, type FoldedRun } from "./folding";
-import type { MachinesView } from "./machines";
+import { foldRepetitions, type Band, type FoldedRun } from "./fold-repeated-rounds";
+import type { MachinesView } from "./machines-view";
 import { PageDiagram } from "./page-diagram";
-import { oppositeSide, type PlayerRuns } from "./runs";
+import { oppositeSide, type PlayerRuns } from "./player-props";
 
 /** The y coordinate of a time in diagrams that share a scale; undefined if it is out of their range. */
 function yOfTime(models: readonly PlayerModel[], at: number): number | undefined {

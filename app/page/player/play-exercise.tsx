@@ -10,11 +10,11 @@ import type { OpenChapter } from "../state/chapter/chapter";
 import type { OpenExercise } from "../state/exercises/exercise";
 import type { ExerciseGrading } from "../state/exercises/grading";
 import { WhatIf } from "../state/running/what-if";
-import { reasonOf } from "../model/errors";
+import { reasonOf } from "../model/error-lines";
 import { EagerRenderContext } from "../output/use-near-viewport";
-import { whileWorking } from "../views/common/while-working";
-import { parseAnswerMoves, withMoves, type Move } from "./answer-moves";
-import { BrokenOnRequest } from "./next-steps";
+import { whileWorking } from "../views/common/busy-button";
+import { parseAnswerMoves, withMoves, type Move } from "./moves-in-source";
+import { BrokenOnRequest } from "./next-move-list";
 import { PlayerOutput } from "./output";
 
 const moveKeyOf = (move: unknown): string => JSON.stringify(move, Object.keys(move ?? {}).toSorted());

@@ -4,7 +4,7 @@
  * `beyond` then says whether the run has earlier or later steps.
  */
 import type { PlayerModel } from "../../../lib/draw/player/model";
-import { stepIndexOfEvent } from "./runs";
+import { stepIndexOfEvent } from "./player-props";
 
 /** A trace event to highlight, with the name of its node. */
 export interface MarkedEvent {

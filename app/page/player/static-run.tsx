@@ -1,11 +1,11 @@
 /** Shows a run as a static space-time diagram, which shrinks to fit a narrow window and becomes a player on a click. */
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { ShadowContent, type Size } from "../output/shadow";
+import { ShadowContent, type Size } from "../output/shadow-dom";
 import { EagerRenderContext } from "../output/use-near-viewport";
 import { pageEnvironment } from "../environment";
 import { PlayerOutput, WhatIfStatus, type ChangeableRun } from "./output";
-import { whileWorking } from "../views/common/while-working";
+import { whileWorking } from "../views/common/busy-button";
 
 /** The smallest scale at which a picture's text is readable. */
 const minReadableScale = 0.75;

@@ -2,7 +2,7 @@
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { html } from "../../../lib/draw/player/view/dom";
 import { pageEnvironment } from "../environment";
-import { stepIndexOfEvent } from "./runs";
+import { stepIndexOfEvent } from "./player-props";
 
 export class StepFigure {
   readonly element = html("div", { class: "dlp-figure" });

@@ -5,12 +5,12 @@
 import type { MachinesModel } from "../../../lib/draw/machines/moment";
 import type { PlayerModel } from "../../../lib/draw/player/model";
 import { html } from "../../../lib/draw/player/view/dom";
-import type { MachinesView, MachinesActions } from "./machines";
+import type { MachinesView, MachinesActions } from "./machines-view";
 
 let machinesViewClass: typeof MachinesView | undefined;
 
 export async function loadMachinesView(): Promise<void> {
-  machinesViewClass = (await import("./machines")).MachinesView;
+  machinesViewClass = (await import("./machines-view")).MachinesView;
 }
 
 export class ViewSwitch {

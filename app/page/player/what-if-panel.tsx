@@ -8,7 +8,7 @@ import { choicesOfMessage, choicesOfNode, cutOf, othersThan, type Choice } from 
 import type { Intervention } from "../../../lib/what-if/intervention";
 import type { Possibilities } from "../../../lib/what-if/messages";
 import type { OfferedChoices, WhatIf } from "../state/running/what-if";
-import { NextSteps } from "./next-steps";
+import { NextSteps } from "./next-move-list";
 
 type InterventionHandler = (change: Intervention) => void;
 

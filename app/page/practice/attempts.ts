@@ -1,9 +1,9 @@
 /** The reader's answers to problems and to repeated predictions, and which questions are due. */
 import { signal } from "@preact/signals";
 import type { Problem } from "../../../lib/problems/problem";
-import type { PracticeAttempt } from "../../course/contract";
+import type { PracticeAttempt } from "../../course/api-types";
 import { onCallId } from "../../course/notebook-ids";
-import { dueQuestions, type DueQuestion } from "../../course/review";
+import { dueQuestions, type DueQuestion } from "../../course/spaced-repetition";
 import * as course from "../client/course";
 
 /** The oldest first. */

@@ -2,12 +2,12 @@
 import type { ComponentChildren, JSX } from "preact";
 import { fragmentOf } from "../../../lib/problems/link";
 import { mark, type Problem } from "../../../lib/problems/problem";
-import { reasonOf } from "../model/errors";
+import { reasonOf } from "../model/error-lines";
 import { standaloneChapterId } from "../state/navigation/address";
 import { presenting } from "../state/navigation/presenting";
 import { withClipboard } from "../state/sharing/clipboard";
 import { recordAttempt } from "./attempts";
-import type { Progress } from "./frame";
+import type { Progress } from "./card-frame";
 
 export interface CardProperties {
   /** A card shows one problem; give it a `key` that changes with the problem. */
@@ -18,7 +18,7 @@ export interface CardProperties {
   readonly isInRound?: boolean;
   /** Whether the reader has answered this very problem before, so that the answer is not saved. */
   readonly isRepeat?: boolean;
-  /** Where an incident is kept until the reader leaves it: see `incident/open-case.ts`. */
+  /** Where an incident is kept until the reader leaves it: see `incident/saved-case.ts`. */
   readonly place: string;
   readonly takesFocus: boolean;
   readonly onAnswer?: (isRight: boolean) => void;

@@ -1,9 +1,9 @@
 /** The card of one problem: it is answered in its figure, and then explained in the same figure. */
 import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
-import { complaintOf } from "../../../lib/problems/incidents/complaints";
+import { complaintOf } from "../../../lib/problems/incidents/incident-kinds";
 import { fragmentOf } from "../../../lib/problems/link";
-import { noneOfThese } from "../../../lib/problems/none";
+import { noneOfThese } from "../../../lib/problems/none-of-these";
 import { answerText, kindOf, mark, type Problem } from "../../../lib/problems/problem";
 import { slug } from "../../notebook/outline";
 import { announce } from "../announcer";
@@ -14,7 +14,7 @@ import { presenting } from "../state/navigation/presenting";
 import { Button, Footer, onKey, saveAnswer, type CardProperties, type Status } from "./card-parts";
 import { Choices } from "./choices";
 import { Explanation } from "./explanation";
-import { Frame } from "./frame";
+import { Frame } from "./card-frame";
 import { IncidentCard } from "./incident/card";
 
 function useAnswer(properties: CardProperties, report: (text: string) => void) {

@@ -4,7 +4,7 @@ import { useId, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks"
 import type { ChoiceTarget, Figure, FigureLayouts } from "../../../lib/draw/figure/types";
 import type { Box } from "../../../lib/draw/space/labels";
 import { pageEnvironment } from "../environment";
-import { ShadowContent, svgSizeOf } from "../output/shadow";
+import { ShadowContent, svgSizeOf } from "../output/shadow-dom";
 import { presenting } from "../state/navigation/presenting";
 import { Icon } from "../views/common/icons";
 

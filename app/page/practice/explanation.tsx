@@ -2,7 +2,7 @@
 import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import { playerModel } from "../../../lib/draw/player/whole-model";
-import { noneOfThese } from "../../../lib/problems/none";
+import { noneOfThese } from "../../../lib/problems/none-of-these";
 import { kindOf, type Marking, type Problem } from "../../../lib/problems/problem";
 import { PlayerOutput } from "../player/output";
 import { Icon } from "../views/common/icons";

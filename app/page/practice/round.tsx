@@ -4,16 +4,16 @@
  */
 import type { ComponentChildren, JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
-import { complaintOf, type Complaint } from "../../../lib/problems/incidents/complaints";
+import { complaintOf, type Complaint } from "../../../lib/problems/incidents/incident-kinds";
 import type { ProblemKind } from "../../../lib/problems/kind";
 import { kinds } from "../../../lib/problems/kinds";
 import { problemAfter, problemLike, roundLengthOf, type Problem } from "../../../lib/problems/problem";
-import type { PracticeAttempt } from "../../course/contract";
+import type { PracticeAttempt } from "../../course/api-types";
 import { presenting } from "../state/navigation/presenting";
 import { attempts } from "./attempts";
 import { ProblemCard } from "./card";
-import { Frame, type Progress } from "./frame";
-import { isSameProblem, keepOpenCase, openCaseAt } from "./incident/open-case";
+import { Frame, type Progress } from "./card-frame";
+import { isSameProblem, keepOpenCase, openCaseAt } from "./incident/saved-case";
 
 export { loadAttempts as ready } from "./attempts";
 

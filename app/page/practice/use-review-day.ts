@@ -1,6 +1,6 @@
 /** The review's present day, for a page that stays open overnight. */
 import { useEffect, useState } from "preact/hooks";
-import { dayOf } from "../../course/review";
+import { dayOf } from "../../course/spaced-repetition";
 
 export function useReviewDay(): number {
   const [day, setDay] = useState(() => dayOf(new Date()));

@@ -7,10 +7,10 @@
  * Call this module through app/course/prerender.ts, which confines its fake browser globals to a worker thread.
  */
 // oxlint-disable-next-line import/no-unassigned-import -- it makes the globals that the others need
-import "./browser";
+import "./browser-stubs";
 import { signal } from "@preact/signals";
 import { render } from "preact";
-import type { ChapterHydrationData } from "../../course/contract";
+import type { ChapterHydrationData } from "../../course/api-types";
 import { readNotebook } from "../../notebook/notebook";
 import type { ChapterKernel } from "../client/kernel";
 import { loadMath } from "../prose/math";
@@ -20,7 +20,7 @@ import { route } from "../state/navigation/route";
 import { deferLayout } from "../state/hydration/deferred-layout";
 import { setPageEnvironment } from "../environment";
 import { App } from "../views/shell/app";
-import { setSidebarSections, sectionsOf } from "../views/chapter/sections";
+import { setSidebarSections, sectionsOf } from "../views/chapter/section-links";
 import { sanitizeHtmlOutput, sanitizeProse, sanitizeSvg } from "./sanitize";
 
 /** A stub kernel with only the fields that the components read. */

@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { colourValue, drawnColours } from "../../../lib/draw/theme";
 import { allGlyphs, marksAt, paintGlyphs, type Glyph } from "../../../lib/service/picture/dots";
 import type { Stage } from "../../../lib/service/picture/animation";
-import type { Clock } from "./clock";
+import type { Clock } from "./playback-clock";
 
 /** Every mark fits within this distance of its centre. */
 const reach = 6;

@@ -1,14 +1,14 @@
 /** What a reader has done with a service's picture: the second that it shows, and the crashes added. None of it is saved. */
 import { batch, computed, signal } from "@preact/signals";
-import { figuresOf, headlineOf } from "../../../lib/service/picture/headline";
+import { figuresOf, headlineOf } from "../../../lib/service/picture/headline-metrics";
 import type { ServiceModel } from "../../../lib/service/picture/model";
-import { sentenceAt, storyOf, type ServiceStop } from "../../../lib/service/picture/stops";
-import type { SampledRun } from "../../../lib/service/picture/sample";
+import { sentenceAt, storyOf, type ServiceStop } from "../../../lib/service/picture/key-moments";
+import type { SampledRun } from "../../../lib/service/picture/request-sample";
 import { secondUpTo } from "../../../lib/service/picture/animation";
 import type { ServiceFault } from "../../../lib/service/scenario";
 import type { WhatIfAnswer } from "../../../lib/what-if/messages";
 
-import { Clock, leadInMs } from "./clock";
+import { Clock, leadInMs } from "./playback-clock";
 
 /** Asks the kernel for the run with these further faults. */
 export type Rerun = (faults: readonly ServiceFault[]) => Promise<WhatIfAnswer>;

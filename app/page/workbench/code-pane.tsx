@@ -7,13 +7,13 @@ import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { fingerprintOf } from "../../notebook/fingerprint";
 import { isMac } from "../mac";
-import { milestoneOf } from "../model/checked-versions";
+import { milestoneOf } from "../model/check-history";
 import type { ExerciseSession } from "../state/exercises/exercise-session";
 import { FileBar } from "../views/exercise/file-bar";
 import { useAnswerEditor } from "../views/exercise/use-answer-editor";
-import { PriceList } from "./brief";
+import { PriceList } from "./design-panels";
 import { highlightStep, workbenchExtensions } from "./editor-extensions";
-import type { HighlightedStep } from "./step";
+import type { HighlightedStep } from "./run-step-highlight";
 
 /** The bar above the editor. It labels each earlier version of the answer with the last stage that it passed. */
 function LabFileBar({ session: { exercise, grading } }: { session: ExerciseSession }): JSX.Element {

@@ -8,8 +8,8 @@ import { ChangeSet, StateEffect, StateField, Text, type EditorState, type Extens
 import { Decoration, EditorView, hoverTooltip, keymap, type DecorationSet } from "@codemirror/view";
 import type { Tree } from "@lezer/common";
 import { isMac } from "../mac";
-import { definitionOf, nameAt, describeValueInStep } from "../model/code-names";
-import type { HighlightedStep } from "./step";
+import { definitionOf, nameAt, describeValueInStep } from "../model/resolve-name";
+import type { HighlightedStep } from "./run-step-highlight";
 
 /** The highlighted step, the answer's text when it was checked, and the learner's edits since then. */
 interface StepHighlight {

@@ -11,7 +11,7 @@ import { InlineMarkdown } from "../output/inline-markdown";
 import { PlayerOutput } from "../player/output";
 import type { ExerciseSession } from "../state/exercises/exercise-session";
 import { CheckFailure, FailingCaseText, ReplayCode, type Check } from "../views/exercise/check-failure";
-import { errorHighlightAt, highlightedStepOf, type HighlightedStep } from "./step";
+import { errorHighlightAt, highlightedStepOf, type HighlightedStep } from "./run-step-highlight";
 import { StoryboardTable } from "./storyboard";
 
 export interface PaneProperties {

@@ -1,7 +1,7 @@
 /** The code that a lab's chapter says to begin with, ready to copy into the editor. */
 import type { JSX } from "preact";
 import { useRef, useState } from "preact/hooks";
-import { startingCodeOf } from "../model/specification";
+import { startingCodeOf } from "../model/lab-specification";
 import type { ExerciseSession } from "../state/exercises/exercise-session";
 import { Prose } from "../views/common/prose";
 

@@ -5,7 +5,7 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { Storyboard, StoryBox, StoryCell, StoryColumn, StoryFrame } from "../../../lib/labs/evidence";
-import { isFailureAction } from "./step";
+import { isFailureAction } from "./run-step-highlight";
 
 interface Properties {
   readonly story: Storyboard;

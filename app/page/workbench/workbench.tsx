@@ -14,7 +14,7 @@ import { CheckButton, Points } from "../views/exercise/check-bar";
 import { HintsAndHelp, Solution } from "../views/exercise/outcome";
 import { CodePane } from "./code-pane";
 import { EarlyPane, StagePane, type CheckedAnswer } from "./stage-pane";
-import type { HighlightedStep } from "./step";
+import type { HighlightedStep } from "./run-step-highlight";
 import style from "./workbench.css" with { type: "text" };
 
 /** The top bar. `session.check(true, true)` starts a check that the reader has requested and that is thorough. */

@@ -5,12 +5,12 @@ import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { digest, errorCode, withPathLock, readIfPresent } from "./files";
-import { replaceFile } from "./replace";
+import { replaceFile } from "./safe-overwrite";
 import { editorRules } from "../../course/exercises-folder";
 import type { CourseFolders } from "../../course/folders";
-import { linkLibrary } from "../../course/library-link";
+import { linkLibrary } from "../../course/library-symlink";
 import { DiskStore } from "./disk-store";
-import { WorkRecord, type SaveErrorHandler } from "../record";
+import { WorkRecord, type SaveErrorHandler } from "../json-file";
 
 /**
  * The path of the learner's answer, whether or not it exists.

@@ -8,12 +8,12 @@ import type { ChapterDigests } from "../chapter-digests";
 import { decodeUtf8 } from "./encoding";
 import { digest, withPathLock, backUpContent, makeFolder, readIfPresent, writeAtomically } from "./files";
 import { copiesFolder, type CourseFolders } from "../../course/folders";
-import { updateChapterCopy } from "../update-copy";
-import type { ChapterBackup, ChapterText, CopyBase, ChapterCopyStorage } from "../update-copy";
-import { releasedCode, type ReleaseRecords } from "../../course/released-chapters";
+import { updateChapterCopy } from "../update-chapter-copy";
+import type { ChapterBackup, ChapterText, CopyBase, ChapterCopyStorage } from "../update-chapter-copy";
+import { releasedCode, type ReleaseRecords } from "../../course/earlier-chapter-versions";
 import type { Notebook } from "../../notebook/notebook";
 import { formatNotebook, parseNotebook } from "../../notebook/nbformat";
-import { replaceFile } from "./replace";
+import { replaceFile } from "./safe-overwrite";
 import { isObject } from "../../notebook/json";
 
 export class ChapterCopies implements ChapterCopyStorage {

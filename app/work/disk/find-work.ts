@@ -9,7 +9,7 @@ import type { ChapterDigests } from "../chapter-digests";
 import { parseJsonFields } from "../json-fields";
 import { ChapterCopies } from "./chapter-copies";
 import { contentsPath, isGeneratedContents } from "../../course/contents-page";
-import { isUntouched } from "../../course/released-stubs";
+import { isUntouched } from "../../course/unedited-stubs";
 import { copiesFolder } from "../../course/folders";
 import { blobIdsOf, digest, listFilesBelow, readIfPresent, toUnixLineEndings } from "./files";
 import firstEdition from "./first-edition.json";

@@ -4,13 +4,13 @@
  */
 import { totalmem } from "node:os";
 import { grading } from "distlab";
-import { usableCores } from "../../course/cores";
-import type { Grader } from "../../course/contract";
-import { readStepCode } from "../../course/step-code";
+import { usableCores } from "../../course/cpu-count";
+import type { Grader } from "../../course/api-types";
+import { readStepCode } from "../../course/lab-step-code";
 import { Answers } from "../answers";
 import { Attempts, type ExerciseChecker } from "../attempts";
 import { DiskStore } from "./disk-store";
-import type { SaveErrorHandler } from "../record";
+import type { SaveErrorHandler } from "../json-file";
 import { ProgressRecords } from "../progress-records";
 import { answerOrStubPath, answerPath, createStubReader } from "./answers";
 import { readIfPresent } from "./files";

@@ -9,7 +9,7 @@ import pLimit from "p-limit";
 import type { ChapterDigests } from "../chapter-digests";
 import { chapterDigestsOf, isChapterAt } from "./chapter-file";
 import { readIfPresent, writeAtomically } from "./files";
-import { replaceFile, versionOf } from "./replace";
+import { replaceFile, versionOf } from "./safe-overwrite";
 
 export const manifestName = "handout.json";
 

@@ -5,7 +5,7 @@ import { isChapter } from "./chapter-file";
 import { ChapterCopies } from "./chapter-copies";
 import { withPathLock, backUpContent, readIfPresent, toUnixLineEndings } from "./files";
 import { originalsFolder, readManifest } from "./handout-files";
-import { replaceFile, versionOf, type Fate } from "./replace";
+import { replaceFile, versionOf, type Fate } from "./safe-overwrite";
 import { readSource } from "./update/source";
 import { Checkout } from "../../course/git";
 import type { CourseFolders } from "../../course/folders";

@@ -10,7 +10,7 @@ import type { Colour } from "../theme";
 import { colourValue, drawnColours, plainFont, styleSheet } from "../theme";
 import { escaped } from "../element";
 import type { Json, Spec } from "./channels";
-import { drawnRows, type SceneMark } from "./drawn-rows";
+import { drawnRows, type SceneMark } from "./rows-as-text";
 import { recoloured } from "./recolour";
 
 /** The part of vega that is used. */

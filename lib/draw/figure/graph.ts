@@ -7,8 +7,8 @@ import { assignCells, groupHeading, groupPadding, placeBoxes, vertexText } from 
 import type { Graph, Vertex } from "./graph-options";
 import { cornerRadius, Router } from "./graph-routes";
 import { cardPaint, colourOf, describeArrow, drawArrow, drawDownMarker, hueOfLetter, toneWord } from "./marks";
-import type { FigureKind } from "./sheet";
-import { Sheet } from "./sheet";
+import type { FigureKind } from "./drawing-surface";
+import { Sheet } from "./drawing-surface";
 import { textBlock, largest, sum, withDetails } from "./text";
 
 function drawVertex(sheet: Sheet, vertex: Vertex, box: Box, wrapWidth: number): void {

@@ -8,7 +8,7 @@ import { nodeColour, nodeColours } from "../theme";
 import type { Curve, Point } from "./geometry";
 import { boxBeside, boxAround, centreOf, clipCurve, direction, distance, movePoint, normal } from "./geometry";
 import { lerp, partOf, point, pointOn, pointsOn, square, xy } from "./geometry";
-import type { Paint, Sheet } from "./sheet";
+import type { Paint, Sheet } from "./drawing-surface";
 import type { TextBlock } from "./text";
 import { textBlock, stackBlocks, withDetails } from "./text";
 import type { ArrowStyle, Optional, Tone, FigureText } from "./types";

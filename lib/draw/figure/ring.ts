@@ -20,12 +20,12 @@ import {
   square,
   xy,
 } from "./geometry";
-import * as is from "./input";
+import * as is from "./option-validators";
 import type { FigureItem } from "./marks";
 import { colourOf, describeArrow, drawArrow, drawDownMarker, paletteOf, toneWord } from "./marks";
-import { padToSharedOrder } from "./shared-order";
-import type { FigureKind } from "./sheet";
-import { Sheet } from "./sheet";
+import { padToSharedOrder } from "./order-across-panels";
+import type { FigureKind } from "./drawing-surface";
+import { Sheet } from "./drawing-surface";
 import type { TextBlock } from "./text";
 import { textBlock, largest, stackBlocks, sum, withDetails } from "./text";
 import type { ArrowStyle, FigureOptions, Optional, Tone, FigureText } from "./types";

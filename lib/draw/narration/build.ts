@@ -16,7 +16,7 @@ import { checkNarrator, narrate } from "./narrate";
 import type { Narration } from "./narrate";
 import type { MachineFact, NarratedStop, Narrator } from "./narrator";
 import { attempt, lastEventOfStep } from "./steps";
-import { logChangesOf } from "./raft-logs";
+import { logChangesOf } from "./extract-raft-logs";
 
 export const isNarrated = ({ narrator, stops }: PlayerOptions): boolean =>
   narrator !== undefined || stops !== undefined;

@@ -7,9 +7,9 @@ import type { Shape } from "../element";
 import { element } from "../element";
 import { textWidth, truncateToWidth } from "../measure";
 import { filled, nodeColour, nodeColours, stroked } from "../theme";
-import type { NarratedModel } from "./facts";
+import type { NarratedModel } from "./node-labels";
 import type { LogChange, LogRow, NarrationModel } from "./model";
-import { machineColour } from "./values";
+import { machineColour } from "./value-colours";
 
 type Entry = LogRow["entries"][number];
 

@@ -5,11 +5,11 @@ import type { TableFor } from "../../options/table";
 import type { Traced } from "../../trace/replay";
 import { headlineOf } from "../player/log";
 import type { NarratedMoment, NarratedStep, Narrator, Sentence } from "./narrator";
-import { changesInFlight } from "./in-flight";
+import { changesInFlight } from "./delayed-message-text";
 import { actionWords, brokenRuleMark } from "./model";
-import { pendingAt } from "./settled";
+import { pendingAt } from "./is-outcome-final";
 import { attempt, StepReader } from "./steps";
-import { tell } from "./tell";
+import { tell } from "./shared-sentences";
 import { timeText } from "../words";
 
 /** A sentence with its moment. The ending has no `step`. */

@@ -15,13 +15,13 @@ import { textWidth, truncateToWidth } from "../measure";
 import { weightOf } from "../space/items";
 import type { Colour } from "../theme";
 import { filled, stroked } from "../theme";
-import type { NarratedModel } from "./facts";
-import { describeFact, factsAt, measuredSize, paintFacts } from "./facts";
+import type { NarratedModel } from "./node-labels";
+import { describeFact, factsAt, measuredSize, paintFacts } from "./node-labels";
 import type { Stop } from "./model";
 import type { MachineFact } from "./narrator";
-import type { NarratedLayout } from "./places";
-import { paintSides } from "./sides";
-import { machineColour, messageStyle, tokenOf } from "./values";
+import type { NarratedLayout } from "./node-layout";
+import { paintSides } from "./partition-sides";
+import { machineColour, messageStyle, tokenOf } from "./value-colours";
 import { describeLog, paintLogGrid } from "./log-grid";
 
 const centred = { ...fontStyles.strong, "text-anchor": "middle" };

@@ -18,7 +18,7 @@ import type { CheckResult, Diagnosis } from "../result";
 import { caseCode } from "./case-code";
 import { printedBy, withOutput } from "./case-output";
 import { throwingCalls, thrownSlip } from "./thrown";
-import { maxCodeLength, verdictCode } from "./verdict-code";
+import { maxCodeLength, verdictCode } from "./assertion-code";
 
 /** An answer after its checks. */
 export interface FailedAnswer {

@@ -1,11 +1,11 @@
 /** Makes an exercise of a brief: each scene is a stage, and the cost is the measure. */
-import { readBrief } from "../../design-judge/brief";
-import type { BriefScene, ServiceBrief } from "../../design-judge/brief";
+import { readBrief } from "../../design-judge/requirements";
+import type { BriefScene, ServiceBrief } from "../../design-judge/requirements";
 import { judgeScene } from "../../design-judge/judge";
 import type { SceneVerdict } from "../../design-judge/verdict";
 import { checkPositive, OptionError, refuseUnknown } from "../../options/errors";
 import type { ServiceDesign, ServiceParts } from "../../service/design";
-import { costOf, readParts } from "../../service/parts";
+import { costOf, readParts } from "../../service/price-list";
 import { sampleService } from "../../service/picture/sampler";
 import { counted } from "../../text/plural";
 import { staged, Wrong } from "../exercise";

@@ -3,7 +3,7 @@
  * of replies (guest.ts), and its steps are kept in a tree that all later requests walk.
  */
 import type { CallKind, ServiceCalls, ServiceHandler, ServiceSteps } from "../../service/design";
-import type { Call } from "../../service/run/calls";
+import type { Call } from "../../service/run/handler-api";
 import { AnswerError } from "../realm/answer";
 import type { Answer } from "../realm/answer";
 import { replayerSource } from "./guest";

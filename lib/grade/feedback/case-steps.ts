@@ -26,7 +26,7 @@ import type { Failure } from "../checks/run-checks";
 import type { ObjectObservation, StepObservation, Variables } from "../compiler/program";
 import { boundedStep, maxStepHits, maxCaseSteps } from "./stepped-case";
 import type { CaseStep, CaseSteps } from "./stepped-case";
-import { allFrames } from "./story-lines";
+import { allFrames } from "./storyboard-line-numbers";
 
 /** The answer that was judged, and its instrumented copy. */
 export interface Copies {

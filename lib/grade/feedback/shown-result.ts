@@ -1,7 +1,7 @@
 /** Converts an exercise's result into notebook outputs for `check`: the text, then a drawing of the failing run. */
 import type { MimeBundle } from "../../draw/drawing";
 import { explainResult } from "./explain";
-import { failuresToExplain, openFailures } from "./report-choices";
+import { failuresToExplain, openFailures } from "./select-report-parts";
 import { checkMimeType } from "../result";
 import type { ExerciseResult } from "../result";
 import { failureOfStep } from "../stages";

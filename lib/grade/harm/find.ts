@@ -7,7 +7,7 @@ import type { Answer } from "../realm/answer";
 import type { Harm } from "../result";
 import { drawEnding, drawStory } from "./draw";
 import { compareStories, playStory } from "./scripted-run";
-import { turningPointOf } from "./turning-point";
+import { turningPointOf } from "./decisive-call";
 
 /**
  * The shortest story with the worst kind of harm; undefined if the answer harms nobody in any of them.

@@ -15,7 +15,7 @@ import { truncate } from "../../text/truncate";
 import { AnswerError } from "../realm/answer";
 import type { Answer } from "../realm/answer";
 import type { Harm } from "../result";
-import { Sketch } from "./sketch";
+import { Sketch } from "./messages-to-run";
 
 /** One story. It ends with `story.broken` or `story.unanswered`, or returns if nobody is harmed. */
 export type StoryScript = (story: Story, answer: Answer) => void;

@@ -3,7 +3,7 @@
  * limits.
  */
 import type { StepVerdict } from "../../labs/evidence";
-import type { StagePart } from "../../labs/judge/parts";
+import type { StagePart } from "../../labs/judge/worker-results";
 import type { Data } from "../../model/data";
 import type { CheckProgress, CheckResult, Diagnosis, Ladder } from "../result";
 

@@ -11,7 +11,7 @@ import type { CallReplayer, WhichCopy } from "../feedback/call-log";
 import type { GuestReply, GuestRequest } from "./guest";
 import { changedText } from "../checks/pure";
 import type { RealmChannel } from "./channel";
-import { rejectionReason } from "./rejection";
+import { rejectionReason } from "./invalid-effect-line";
 
 export type { RealmChannel } from "./channel";
 

@@ -5,7 +5,7 @@
  */
 import type { Probe, Program } from "../compiler/program";
 import { watchBuiltins } from "./guest-builtins";
-import type { Rejection } from "./rejection";
+import type { Rejection } from "./invalid-effect-line";
 
 /** The guest's helpers for formatting and console output. */
 interface TextTools {

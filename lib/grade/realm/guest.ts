@@ -7,7 +7,7 @@
 import type { Program } from "../compiler/program";
 import { makeConsole, makeInspector } from "./guest-console";
 import { createLocalNodes, nodesSource } from "./guest-nodes";
-import type { Rejection } from "./rejection";
+import type { Rejection } from "./invalid-effect-line";
 
 /** A request to the guest. `objectId` is 0 for the answer's exports, otherwise what an earlier request created. */
 export interface GuestRequest {

@@ -13,8 +13,8 @@ import type { Diagnostics } from "../../step/types";
 import { AnswerError } from "./answer";
 import type { Answer } from "./answer";
 import type { Detail, NodeLimits, NodeReply, Patch, ProtocolRecipe } from "./guest-nodes";
-import { rejectionReason } from "./rejection";
-import type { Rejection } from "./rejection";
+import { rejectionReason } from "./invalid-effect-line";
+import type { Rejection } from "./invalid-effect-line";
 import { withCleanUp } from "../../step/interrupt";
 
 /** An answer's protocol, wrapped for the simulator, with functions to inspect its nodes. */

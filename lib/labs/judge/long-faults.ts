@@ -8,7 +8,7 @@ import type { AnyProtocol, Millis, NodeId } from "../../protocol";
 import { crash, createRandom, cutLinks, holdLinks, linkFault, pause } from "../../sim";
 import type { Random } from "../../sim";
 import type { TimedFault } from "../../sim/live-run";
-import { holding } from "../holding";
+import { holding } from "../held-requests";
 import type { LabDraw, LabLongFaults, LabNodes, LabScene } from "../definition";
 import type { MessageGroups, RecordedMessage } from "./message-groups";
 

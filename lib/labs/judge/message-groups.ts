@@ -1,5 +1,5 @@
 /** Records runs without faults, and groups their messages, so that polling does not dilute the rare ones. */
-import { ownFields } from "../../model/own-fields";
+import { ownFields } from "../../model/strip-internal-fields";
 import type { Data, Millis, NodeId } from "../../protocol";
 import type { LiveRun } from "../../sim";
 import { kindOf } from "../../step";

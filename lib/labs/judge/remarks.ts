@@ -5,8 +5,8 @@ import { nearest } from "../../options/nearest";
 import { remarksOfBoth } from "../../options/remarks";
 import { coverageOf, remarksOnRun } from "../../sim/remarks";
 import type { LabTrial } from "../definition";
-import { unguarded } from "./checked-scene";
-import type { RunRemarks } from "./parts";
+import { unguarded } from "./validate-scenario";
+import type { RunRemarks } from "./worker-results";
 import { longFaultCountOf } from "./play";
 import type { JudgedRun } from "./play";
 

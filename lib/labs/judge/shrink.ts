@@ -13,7 +13,7 @@ import type { SimulateOptions } from "../../sim";
 import type { Traced } from "../../trace/replay";
 import { minimiseFailing } from "../../verify/delta-debugging";
 import type { LabGoal, LabRule, LabScene, LabStall } from "../definition";
-import type { Links } from "../storyboard/cuts";
+import type { Links } from "../storyboard/partition-text";
 import { withFewerSeconds, withShorterPauses } from "./long-faults";
 import { deadlineOf, errorRule, play, prepareRun, simulationOf } from "./play";
 import type { Finding, JudgedRun, PreparedRun } from "./play";

@@ -1,6 +1,6 @@
 /** Records the leaders and commits in the servers' views during a run, and checks their invariants after every step. */
 import type { NodeId, Operation, World } from "../../protocol";
-import { backlogCommand } from "./backlog";
+import { backlogCommand } from "./backlog-workload";
 import type { ViolationSubject } from "./conflicting-entries";
 import { commandText, viewShapeProblem, truncatedJson } from "./system";
 import type { StoreSystem } from "./system";

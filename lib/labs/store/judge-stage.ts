@@ -7,7 +7,7 @@ import { judgeStage, plannedSeeds, replayFailure, stageOptions, stageSeeds, tria
 import type { StageOptions, StagePlan } from "../judge/stage";
 import type { LabSystems } from "../definition";
 import { stages } from "./stages";
-import { stepTrials } from "./step-trials";
+import { stepTrials } from "./step-scenarios";
 import { preparedSystems } from "./system";
 import type { StoreSystems } from "./system";
 import { judgeTiny, tinyTrial } from "./model-check";

@@ -4,7 +4,7 @@ import type { NodeId } from "../../protocol";
 import { clock, createRandom } from "../../sim";
 import type { LiveRun, Random } from "../../sim";
 import type { LabDraw, LabLongFaults, LabScene, LabScript, LabTrial } from "../definition";
-import { backlogClient, backlogNames } from "./backlog";
+import { backlogClient, backlogNames } from "./backlog-workload";
 import { deadlineMs } from "./liveness";
 import { storeClient } from "./client";
 import { Director, driftPpm } from "./director";

@@ -14,8 +14,8 @@ import { differences } from "../../trace/diff";
 import type { Trace, TraceEvent } from "../../trace/trace";
 import type { StoryAction, StoryFrame } from "../evidence";
 import { truncate } from "../../text/truncate";
-import { diskAfter, erasedFields, isLongTimer } from "./steps";
-import type { RunStep } from "./steps";
+import { diskAfter, erasedFields, isLongTimer } from "./steps-from-trace";
+import type { RunStep } from "./steps-from-trace";
 import { fieldsOf } from "./annotations";
 import type { LabNote, LabStory } from "./annotations";
 

@@ -4,8 +4,8 @@
  */
 import type { Data, NodeId } from "../../protocol";
 import { kindOf } from "../../step";
-import { isLongTimer } from "./steps";
-import type { RunStep } from "./steps";
+import { isLongTimer } from "./steps-from-trace";
+import type { RunStep } from "./steps-from-trace";
 import { fieldsOf, occurrences } from "./annotations";
 import type { LabNote } from "./annotations";
 

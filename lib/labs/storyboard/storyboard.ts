@@ -6,19 +6,19 @@ import { sameData } from "../../model/data";
 import type { Data, NodeId, Operation } from "../../protocol";
 import { kindOf } from "../../step";
 import type { LabEvidence, Storyboard, StoryFrame } from "../evidence";
-import { withCuts } from "./cuts";
-import type { CutsAt } from "./cuts";
-import { endingOf, originsOfRepeats, repeatsOf } from "./ending";
+import { withCuts } from "./partition-text";
+import type { CutsAt } from "./partition-text";
+import { endingOf, originsOfRepeats, repeatsOf } from "./stalled-ending";
 import { hasDecreased } from "./frames";
 import type { Frames } from "./frames";
 import { abandonedMessages, crashesAround, lastOnEachTopic, lastRequests, timeoutsOf } from "./last-attempts";
 import type { Attempt } from "./last-attempts";
-import { diskAfter, erasedFields } from "./steps";
-import type { RunStep } from "./steps";
+import { diskAfter, erasedFields } from "./steps-from-trace";
+import type { RunStep } from "./steps-from-trace";
 import { gainsOf, occurrences } from "./annotations";
 import type { LabNote, LabStory } from "./annotations";
 import { framesLines, shortenFrame } from "./text";
-import type { WithWaits } from "./waits";
+import type { WithWaits } from "./delays-between-steps";
 
 /** The priorities with which steps are chosen as frames. */
 const weights = {

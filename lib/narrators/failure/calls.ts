@@ -1,13 +1,13 @@
 /** Tells a failing run of sequential code and services: each call with its arguments, its result and what it changed. */
 import type { NarratedMoment, NarratedStep, Narrator } from "../../draw/narration/narrator";
-import { tell } from "../../draw/narration/tell";
+import { tell } from "../../draw/narration/shared-sentences";
 import { formatCompactData, splitCamelCase } from "../../draw/words";
 import { sameData } from "../../model/data";
-import { ownFields } from "../../model/own-fields";
+import { ownFields } from "../../model/strip-internal-fields";
 import type { Data, NodeId } from "../../protocol";
 import type { CallRequest } from "../../sequential/messages";
 import { truncate } from "../../text/truncate";
-import { actCutShort, ending, tellFault } from "./account";
+import { actCutShort, ending, tellFault } from "./shared-narration";
 
 type Field = readonly [name: string, value: Data];
 

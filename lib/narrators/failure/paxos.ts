@@ -1,13 +1,13 @@
 /** Holds each step of a failing run against the rules of Paxos: the proposer's, the acceptor's and the learner's. */
-import { tell } from "../../draw/narration/tell";
+import { tell } from "../../draw/narration/shared-sentences";
 import { sameData } from "../../model/data";
 import { compareBallots } from "../../protocols/paxos/paxos";
 import type { Ballot } from "../../protocols/paxos/paxos";
 import { acceptancesOf, ballotText, begins, inBallot, isMajority, paxosNarrator } from "../paxos";
 import { proposalText, stateOf, valueText } from "../paxos";
 import type { Proposal } from "../paxos";
-import { breach, sendersOf, shareText, textOf, unsaved } from "./account";
-import type { Account, Act, Messages, Remarks } from "./account";
+import { breach, sendersOf, shareText, textOf, unsaved } from "./shared-narration";
+import type { Account, Act, Messages, Remarks } from "./shared-narration";
 
 const { list } = tell;
 

@@ -1,14 +1,14 @@
 /** Holds each step of a failing run against Raft's rules for terms and votes. */
 import type { NarratedMessage, NarratedMoment } from "../../draw/narration/narrator";
-import { tell } from "../../draw/narration/tell";
+import { tell } from "../../draw/narration/shared-sentences";
 import type { NodeId } from "../../protocol";
 import { isUpToDate } from "../../protocols/raft/raft";
 import type { LogEnd } from "../../protocols/raft/raft";
 import type { RaftState } from "../../protocols/raft/types";
 import { entryAt, lastIndex } from "../../structures/log";
 import { leadersIn, raftElectionNarrator, serversOf } from "../raft-election";
-import { breach, sendersOf, shareText, textOf, unsaved } from "./account";
-import type { Account, Act, Remarks } from "./account";
+import { breach, sendersOf, shareText, textOf, unsaved } from "./shared-narration";
+import type { Account, Act, Remarks } from "./shared-narration";
 
 const { list } = tell;
 

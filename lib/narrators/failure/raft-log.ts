@@ -1,6 +1,6 @@
 /** Holds each step of a failing run against Raft's rules for the log: the follower's, the leader's, and those for answers. */
 import type { NarratedMessage } from "../../draw/narration/narrator";
-import { tell } from "../../draw/narration/tell";
+import { tell } from "../../draw/narration/shared-sentences";
 import { formatCompactData } from "../../draw/words";
 import { sameData } from "../../model/data";
 import type { NodeId } from "../../protocol";
@@ -10,8 +10,8 @@ import type { RaftState } from "../../protocols/raft/types";
 import { entriesFrom, entryAt, lastIndex } from "../../structures/log";
 import { serversOf } from "../raft-election";
 import { operationText, raftLogNarrator } from "../raft-log";
-import { breach, sendersOf, shareText, unsaved } from "./account";
-import type { Account, Act, Remarks } from "./account";
+import { breach, sendersOf, shareText, unsaved } from "./shared-narration";
+import type { Account, Act, Remarks } from "./shared-narration";
 import { durability, electionAccount, stateOf, termAt } from "./raft-election";
 
 const { list } = tell;

@@ -1,10 +1,10 @@
 /** Holds each step of a failing run against the rules of two-phase commit: a participant's and the coordinator's. */
 import type { NarratedMoment } from "../../draw/narration/narrator";
-import { tell } from "../../draw/narration/tell";
+import { tell } from "../../draw/narration/shared-sentences";
 import { isOutcome } from "../../protocols/commit/atomic-commitment";
 import { coordinatorOf, participantsOf, phaseOf, recordOf, twoPhaseCommitNarrator } from "../two-phase-commit";
-import { breach, sendersOf, unsaved } from "./account";
-import type { Account, Act, Remarks } from "./account";
+import { breach, sendersOf, unsaved } from "./shared-narration";
+import type { Account, Act, Remarks } from "./shared-narration";
 
 const { list } = tell;
 

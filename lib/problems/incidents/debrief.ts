@@ -1,5 +1,5 @@
 /** The parts of a debrief that the page and a cell's output share. */
-import type { CaseNumber, Complaint } from "./complaints";
+import type { CaseNumber, Complaint } from "./incident-kinds";
 import type { CaseFile, Finding, Outcome, Panel, Plan } from "./incident";
 
 export const verdictWords: Record<Outcome["verdict"], string> = {

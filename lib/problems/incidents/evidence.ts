@@ -1,6 +1,6 @@
 /** An incident's panels as HTML and as text. The styles are inline, so that the page, Jupyter and sheets can share them. */
 import { escaped } from "../../draw/element";
-import { graphSvg, graphText } from "./graph";
+import { graphSvg, graphText } from "./dashboard-chart";
 import type { Mark, Panel, Row } from "./incident";
 
 interface Options {

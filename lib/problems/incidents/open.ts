@@ -1,11 +1,11 @@
 /** Opens a case by running its simulator. The page never imports this file, but runs it in a worker. */
 import { OptionError, checkOneOf } from "../../options/errors";
-import { chargedTwice, complaints, hangingTransfers, slowShop, vanishedChange } from "./complaints";
-import type { CaseNumber } from "./complaints";
+import { chargedTwice, complaints, hangingTransfers, slowShop, vanishedChange } from "./incident-kinds";
+import type { CaseNumber } from "./incident-kinds";
 import type { Incident } from "./incident";
-import { openHang } from "./logs/hang";
-import { openTwice } from "./logs/twice";
-import { openVanished } from "./logs/vanished";
+import { openHang } from "./logs/hanging-transfers";
+import { openTwice } from "./logs/double-charge";
+import { openVanished } from "./logs/lost-write";
 import { openShop } from "./shop/case";
 import { shopSeeds } from "./shop/run";
 

@@ -3,8 +3,8 @@ import { figure } from "../../draw/figure";
 import type { Figure } from "../../draw/figure/types";
 import { list } from "../../draw/words";
 import type { Traced } from "../../trace/replay";
-import { acceptorNames, paxosRun, values } from "../ballots";
-import * as is from "../checks";
+import { acceptorNames, paxosRun, values } from "../paxos-ballots";
+import * as is from "../validators";
 import type { ProblemKind } from "../kind";
 
 type Request = { readonly kind: "Prepare" | "Accept"; readonly ballot: number };

@@ -1,9 +1,9 @@
 /** How long does a queue need to recover from a burst? Only the spare capacity reduces a backlog. */
 import { figure } from "../../draw/figure";
 import type { Figure } from "../../draw/figure/types";
-import * as is from "../checks";
+import * as is from "../validators";
 import type { ProblemKind } from "../kind";
-import { numberChoices, numberOfChoices } from "../numbers";
+import { numberChoices, numberOfChoices } from "../numeric-choices";
 
 /** `usual`, `spare` and `excess` are jobs per second: the capacity is `usual + spare`, and the burst exceeds it. */
 type Given = {

@@ -1,7 +1,7 @@
 /** Which part of a service has the highest utilisation, and so reaches its capacity first as the service grows? */
 import { figure } from "../../draw/figure";
 import type { Figure } from "../../draw/figure/types";
-import * as is from "../checks";
+import * as is from "../validators";
 import type { ProblemKind } from "../kind";
 
 /** `each` is the calls per second that one machine can handle. */

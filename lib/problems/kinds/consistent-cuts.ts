@@ -1,8 +1,18 @@
 /** Where can the other nodes record their states, if one node's place in a consistent cut is given? (Chandy and Lamport, 1985.) */
 import type { Figure } from "../../draw/figure/types";
 import { list } from "../../draw/words";
-import { chain, drawEvents, eventNames, eventOf, eventsFigure, isBefore, nodes, readAsked, stamped } from "../events";
-import type { AskedEvent as Given, StampedEvent } from "../events";
+import {
+  chain,
+  drawEvents,
+  eventNames,
+  eventOf,
+  eventsFigure,
+  isBefore,
+  nodes,
+  readAsked,
+  stamped,
+} from "../logical-clock-events";
+import type { AskedEvent as Given, StampedEvent } from "../logical-clock-events";
 import type { ProblemKind } from "../kind";
 
 type Comparison = (event: StampedEvent, asked: StampedEvent, all: readonly StampedEvent[]) => boolean;

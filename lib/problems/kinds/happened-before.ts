@@ -1,8 +1,17 @@
 /** Which events happened before a given one? (Lamport, "Time, clocks, and the ordering of events", 1978.) */
 import type { Figure } from "../../draw/figure/types";
 import { list } from "../../draw/words";
-import { chain, drawEvents, eventNames, eventOf, eventsFigure, isBefore, readAsked, stamped } from "../events";
-import type { AskedEvent as Given, StampedEvent } from "../events";
+import {
+  chain,
+  drawEvents,
+  eventNames,
+  eventOf,
+  eventsFigure,
+  isBefore,
+  readAsked,
+  stamped,
+} from "../logical-clock-events";
+import type { AskedEvent as Given, StampedEvent } from "../logical-clock-events";
 import type { ProblemKind } from "../kind";
 
 /** Turns a comparison of an event with the asked one into a rule about choices. */

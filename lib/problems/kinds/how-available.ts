@@ -2,9 +2,9 @@
 import { figure } from "../../draw/figure";
 import type { Figure } from "../../draw/figure/types";
 import { list } from "../../draw/words";
-import * as is from "../checks";
+import * as is from "../validators";
 import type { ProblemKind } from "../kind";
-import { numberChoices, numberOfChoices } from "../numbers";
+import { numberChoices, numberOfChoices } from "../numeric-choices";
 
 /** `percent` is the availability of each of the tier's machines. */
 type Tier = { readonly needs: "the one" | "either" | "both"; readonly percent: number };

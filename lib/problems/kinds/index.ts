@@ -1,6 +1,6 @@
 /** Every kind of problem, in the order of the chapters. */
 import type { ProblemKind } from "../kind";
-import { withNone } from "../none";
+import { withNone } from "../none-of-these";
 import { acceptorReplies } from "./acceptor-replies";
 import { backlog } from "./backlog";
 import { bottleneck } from "./bottleneck";
@@ -18,10 +18,10 @@ import { readResult } from "./read-result";
 import { retries } from "./retries";
 import { safeEntries } from "./safe-entries";
 import { serialOrders } from "./serial-orders";
-import { timestamps } from "./timestamps";
+import { timestamps } from "./vector-timestamps";
 import { whatToCompensate } from "./what-to-compensate";
-import { whichModels } from "./which-models";
-import { whoAnswers } from "./who-answers";
+import { whichModels } from "./which-consistency-models";
+import { whoAnswers } from "./answers-during-partition";
 import { youAreAServer } from "./you-are-a-server";
 import { youAreInACommit } from "./you-are-in-a-commit";
 import { youAreTheClient } from "./you-are-the-client";

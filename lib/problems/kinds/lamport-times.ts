@@ -1,8 +1,8 @@
 /** Which events have a given Lamport time? (Lamport, "Time, clocks, and the ordering of events", 1978.) */
 import { list } from "../../draw/words";
-import * as is from "../checks";
-import { checkEvents, drawEvents, eventNames, eventOf, eventsFigure, stamped } from "../events";
-import type { Events, StampedEvent } from "../events";
+import * as is from "../validators";
+import { checkEvents, drawEvents, eventNames, eventOf, eventsFigure, stamped } from "../logical-clock-events";
+import type { Events, StampedEvent } from "../logical-clock-events";
 import type { ProblemKind } from "../kind";
 
 type Given = { readonly events: Events; readonly time: number };

@@ -2,7 +2,7 @@
 import { figure } from "../../draw/figure";
 import { list } from "../../draw/words";
 import type { Random } from "../../model/clients";
-import * as is from "../checks";
+import * as is from "../validators";
 import { conflictIn, explainHistory, historyFigure } from "../histories";
 import type { Call } from "../histories";
 import type { ProblemKind } from "../kind";

@@ -2,7 +2,7 @@
 import { figure } from "../../draw/figure";
 import type { Figure, Tone } from "../../draw/figure/types";
 import { list } from "../../draw/words";
-import * as is from "../checks";
+import * as is from "../validators";
 import type { ProblemKind } from "../kind";
 import type { Log } from "../raft-logs";
 

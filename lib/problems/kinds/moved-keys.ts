@@ -2,7 +2,7 @@
 import { figure } from "../../draw/figure";
 import type { Figure } from "../../draw/figure/types";
 import { list } from "../../draw/words";
-import * as is from "../checks";
+import * as is from "../validators";
 import type { ProblemKind } from "../kind";
 
 /** `ring` has evenly spaced positions, clockwise from the top: a machine's name, or null for a key. */

@@ -9,7 +9,7 @@ import type { Figure } from "../../draw/figure/types";
 import { list } from "../../draw/words";
 import type { Random } from "../../model/clients";
 import { counted } from "../../text/plural";
-import * as is from "../checks";
+import * as is from "../validators";
 import type { ProblemKind } from "../kind";
 import type { Log } from "../raft-logs";
 

@@ -1,11 +1,11 @@
 /** Which values can a new Paxos proposer end up proposing? (Lamport, "Paxos made simple", section 2.2.) */
 import { figure } from "../../draw/figure";
-import type { Aside } from "../../draw/figure/asides";
+import type { Aside } from "../../draw/figure/log-side-notes";
 import type { Figure } from "../../draw/figure/types";
 import { list } from "../../draw/words";
-import { acceptorNames, newAcceptor, paxosRun, values } from "../ballots";
-import type { Acceptor, Acceptors } from "../ballots";
-import * as is from "../checks";
+import { acceptorNames, newAcceptor, paxosRun, values } from "../paxos-ballots";
+import type { Acceptor, Acceptors } from "../paxos-ballots";
+import * as is from "../validators";
 import type { ProblemKind } from "../kind";
 
 type Given = { readonly acceptors: Acceptors; readonly wants: string; readonly down: readonly string[] };

@@ -1,6 +1,6 @@
 /** Which values can a read of a linearizable register return? */
 import { list } from "../../draw/words";
-import * as is from "../checks";
+import * as is from "../validators";
 import { conflictIn, explainHistory, historyFigure } from "../histories";
 import type { Call } from "../histories";
 import type { ProblemKind } from "../kind";

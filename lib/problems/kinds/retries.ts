@@ -2,7 +2,7 @@
 import { figure } from "../../draw/figure";
 import type { Figure } from "../../draw/figure/types";
 import { list } from "../../draw/words";
-import * as is from "../checks";
+import * as is from "../validators";
 import type { ProblemKind } from "../kind";
 
 /** `keys` has the idempotency key of each request, or null for none. Only the last request can have got a reply. */

@@ -1,9 +1,9 @@
 /** Which Raft entries survive the next election, whichever server wins it? (Ongaro and Ousterhout, section 5.4.) */
 import { figure } from "../../draw/figure";
-import type { Aside } from "../../draw/figure/asides";
+import type { Aside } from "../../draw/figure/log-side-notes";
 import type { Figure } from "../../draw/figure/types";
 import { list } from "../../draw/words";
-import * as is from "../checks";
+import * as is from "../validators";
 import type { ProblemKind } from "../kind";
 import { checkLogs, election, highestTerm, majority, mayVote, reachLogs, servers } from "../raft-logs";
 import type { Log, Logs } from "../raft-logs";

@@ -3,7 +3,7 @@ import { figure } from "../../draw/figure";
 import type { Figure } from "../../draw/figure/types";
 import { list } from "../../draw/words";
 import type { Random } from "../../model/clients";
-import * as is from "../checks";
+import * as is from "../validators";
 import type { ProblemKind } from "../kind";
 
 type Step = { readonly by: string; readonly action: "read" | "write"; readonly row: string };

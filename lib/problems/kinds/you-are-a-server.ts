@@ -2,8 +2,8 @@
 import { raftElection } from "../../protocols/raft/raft-election";
 import type { RaftElectionMessage, RaftElectionState } from "../../protocols/raft/raft-election";
 import type { States } from "../local-views/script";
-import { seatKind } from "../local-views/seat";
-import type { SeatKind } from "../local-views/seat";
+import { seatKind } from "../local-views/what-a-node-knows";
+import type { SeatKind } from "../local-views/what-a-node-knows";
 
 const server = {
   seat: "B",

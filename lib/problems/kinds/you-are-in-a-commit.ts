@@ -2,8 +2,8 @@
 import { twoPhaseCommit } from "../../protocols/commit/presumed-abort";
 import type { TwoPhaseMessage, TwoPhaseState } from "../../protocols/commit/two-phase-commit";
 import type { States, Step } from "../local-views/script";
-import { seatKind } from "../local-views/seat";
-import type { SeatKind } from "../local-views/seat";
+import { seatKind } from "../local-views/what-a-node-knows";
+import type { SeatKind } from "../local-views/what-a-node-knows";
 
 type Phase = TwoPhaseState["phase"];
 type Told = readonly [seen: string, done: string];

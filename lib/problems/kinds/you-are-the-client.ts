@@ -3,8 +3,8 @@ import { count } from "../../draw/words";
 import { payment } from "../local-views/payment";
 import type { Bank, Client, Keys, PaymentMessage } from "../local-views/payment";
 import type { States } from "../local-views/script";
-import { seatKind } from "../local-views/seat";
-import type { Scene, SeatKind } from "../local-views/seat";
+import { seatKind } from "../local-views/what-a-node-knows";
+import type { Scene, SeatKind } from "../local-views/what-a-node-knows";
 
 const keyRule =
   "All your requests have the same idempotency key, and the bank charges only if it does not know the key.";

@@ -1,9 +1,9 @@
 /** The two pictures of a seat: all that one node has seen, and whole runs in which it sees just that. */
-import { figureOf } from "../../draw/figure/forms";
+import { figureOf } from "../../draw/figure/output-formats";
 import { curveBetween, direction, movePoint, point } from "../../draw/figure/geometry";
 import { drawArrow, drawCross } from "../../draw/figure/marks";
-import { Sheet } from "../../draw/figure/sheet";
-import type { FigureKind } from "../../draw/figure/sheet";
+import { Sheet } from "../../draw/figure/drawing-surface";
+import type { FigureKind } from "../../draw/figure/drawing-surface";
 import { largest, stackBlocks, textBlock } from "../../draw/figure/text";
 import type { Figure, FigureOptions } from "../../draw/figure/types";
 import type { Point } from "../../draw/figure/geometry";

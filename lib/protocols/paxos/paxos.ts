@@ -27,8 +27,8 @@ import type { Data, NodeId, NodeView, Out, Property, Protocol, World } from "../
 import { majority } from "../../structures/quorum";
 import { byKind, crashRecovery, listedLast, option, protocolWith } from "../define";
 import type { ConfigOf, HandlersOf, Members, OptionsOf, With } from "../define";
-import { inFamily } from "../../model/family";
-import { agreement, validity } from "./chosen";
+import { inFamily } from "../../model/protocol-family-tag";
+import { agreement, validity } from "./safety-properties";
 
 // Messages
 
@@ -175,7 +175,7 @@ function start(self: NodeId, saved: PaxosSaved | null, out: PaxosOut, settings: 
   return { self, acceptor, proposer, learner: { votes: [], chosen: null } };
 }
 
-// Properties. Agreement and validity are in `chosen.ts`.
+// Properties. Agreement and validity are in `safety-properties.ts`.
 
 export { agreement };
 

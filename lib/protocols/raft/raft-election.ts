@@ -24,7 +24,7 @@ import { byKind, crashRecovery, option, protocolWith } from "../define";
 import type { ConfigOf, Handler, HandlersOf, OptionsOf, Range, With } from "../define";
 import { Election } from "./raft";
 import type { ElectionState, LogEnd, RaftTimer, RequestVote, RequestVoteReply } from "./raft";
-import { inFamily } from "../../model/family";
+import { inFamily } from "../../model/protocol-family-tag";
 
 // Messages and state
 

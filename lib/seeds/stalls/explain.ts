@@ -5,7 +5,7 @@
  */
 import type { Data, Millis, NodeId } from "../../protocol";
 import { sameData } from "../../model/data";
-import { ownFields } from "../../model/own-fields";
+import { ownFields } from "../../model/strip-internal-fields";
 import { briefData } from "../../trace/format-value";
 import type { Participants } from "../participants";
 import { nodeOf } from "../schedule";

@@ -8,14 +8,14 @@ import type { Millis } from "../../protocol";
 import type { ServiceResult } from "../result";
 import { lengthOf } from "./geometry";
 import type { Way } from "./geometry";
-import { greatest, queueOf, secondsOf, usersAt } from "./groups";
+import { greatest, queueOf, secondsOf, usersAt } from "./aggregate-results";
 import { layoutOf } from "./layout";
 import type { Box, Layout } from "./layout";
 import type { ServiceModel } from "./model";
-import { unpackDots } from "./sample";
-import type { Dot, SampledRun, Visit } from "./sample";
-import { wayBack, wayTo } from "./ways";
-import type { Reply } from "./ways";
+import { unpackDots } from "./request-sample";
+import type { Dot, SampledRun, Visit } from "./request-sample";
+import { wayBack, wayTo } from "./request-paths";
+import type { Reply } from "./request-paths";
 
 /** A visit and the way to it, with the times at which they are drawn. */
 export interface Leg extends Visit {

@@ -5,9 +5,9 @@ import { filled, stroked } from "../../draw/theme";
 import type { Millis } from "../../protocol";
 import { distance, lengthOf, overlap, pointOn, spanned } from "./geometry";
 import type { Area, Point } from "./geometry";
-import { staleAt, totalAt } from "./groups";
+import { staleAt, totalAt } from "./aggregate-results";
 import type { Box } from "./layout";
-import { pile as pileMeasures, pitch } from "./measures";
+import { pile as pileMeasures, pitch } from "./pixel-sizes";
 import { secondUpTo, speedOf } from "./animation";
 import type { Leg, Stage } from "./animation";
 

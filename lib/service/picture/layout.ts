@@ -8,12 +8,12 @@
 import type { PartName, ServiceResult } from "../result";
 import { clamp, spanned } from "./geometry";
 import type { Area, Flow, Point, Way } from "./geometry";
-import { sumOf } from "./groups";
-import { bend, leastReach, margin, measuresFor, pile, pitch, queueInset } from "./measures";
-import { spareShare, trunk, usersEnd, zoneLine } from "./measures";
-import type { Measures } from "./measures";
-import { tiersOf } from "./tiers";
-import type { Members, Tiers } from "./tiers";
+import { sumOf } from "./aggregate-results";
+import { bend, leastReach, margin, measuresFor, pile, pitch, queueInset } from "./pixel-sizes";
+import { spareShare, trunk, usersEnd, zoneLine } from "./pixel-sizes";
+import type { Measures } from "./pixel-sizes";
+import { tiersOf } from "./group-machines";
+import type { Members, Tiers } from "./group-machines";
 
 /** The places for what waits: before a machine, or inside the queue. */
 interface Pile {

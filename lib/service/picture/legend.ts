@@ -4,7 +4,7 @@ import { wrapped } from "../../draw/measure";
 import { metricsOf } from "./box";
 import { endingOf, paintGlyphs } from "./dots";
 import type { Glyph } from "./dots";
-import { groupsOf, queueOf } from "./groups";
+import { groupsOf, queueOf } from "./aggregate-results";
 import { fromLeft, label, line, panel, path, widthOf } from "./shapes";
 import type { Panel } from "./shapes";
 import type { Stage } from "./animation";

@@ -1,7 +1,7 @@
 /** What a cell's output stores of a service's run. The page computes the sentences and the drawing from it. */
 import { serviceLimits } from "../limits";
 import type { ServiceResult } from "../result";
-import type { Sample, SampledRun } from "./sample";
+import type { Sample, SampledRun } from "./request-sample";
 
 export const serviceMimeType = "application/vnd.distlab.service+json";
 

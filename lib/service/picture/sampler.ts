@@ -6,9 +6,9 @@ import type { MachineFigures, Series, ServiceResult } from "../result";
 import { readScene } from "../scenario";
 import type { ServiceScene } from "../scenario";
 import { runService } from "../simulate";
-import { greatest, secondsOf, showsStaleReads, sumOf } from "./groups";
-import { packDots } from "./sample";
-import type { Dot, SampledRun, Visit } from "./sample";
+import { greatest, secondsOf, showsStaleReads, sumOf } from "./aggregate-results";
+import { packDots } from "./request-sample";
+import type { Dot, SampledRun, Visit } from "./request-sample";
 
 /** The most dots per second, normally and in a spike, and in a whole run. */
 const mostDots = { usual: 42, spike: 64, inAll: 1500 };

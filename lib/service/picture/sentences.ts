@@ -1,10 +1,19 @@
 /** Says what can be observed in a run: at an event, in one second, and in all. No sentence names a cause. */
-import { readParts } from "../parts";
+import { readParts } from "../price-list";
 import type { MachineFigures, PartName, ServiceEvent, ServiceResult } from "../result";
-import { busyAt, callsAt, capacityAt, contrastAt, greatest, groupsOf, hitRateAt, isReadReplica } from "./groups";
-import { isStrained, keyOf, lacksQuorum, lagAt, missedAt, queueOf, retriesAt, runningAt } from "./groups";
-import { staleAt, sumOf, usersAt, workMsOf } from "./groups";
-import type { Group } from "./groups";
+import {
+  busyAt,
+  callsAt,
+  capacityAt,
+  contrastAt,
+  greatest,
+  groupsOf,
+  hitRateAt,
+  isReadReplica,
+} from "./aggregate-results";
+import { isStrained, keyOf, lacksQuorum, lagAt, missedAt, queueOf, retriesAt, runningAt } from "./aggregate-results";
+import { staleAt, sumOf, usersAt, workMsOf } from "./aggregate-results";
+import type { Group } from "./aggregate-results";
 import { amount, capitalised, duration, groupName, isPlural, machineName, many, percent } from "./words";
 import { shareText, subjectOf } from "./words";
 

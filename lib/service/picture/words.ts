@@ -1,8 +1,8 @@
 /** The names and numbers in a service's picture and sentences. */
 import { plural } from "../../text/plural";
 import type { MachineFigures, PartName, ServiceEvent, ServiceResult } from "../result";
-import { isOldPrimary, keyOf } from "./groups";
-import type { Group } from "./groups";
+import { isOldPrimary, keyOf } from "./aggregate-results";
+import type { Group } from "./aggregate-results";
 
 export const amount = (value: number): string =>
   value < 10 ? String(Number(value.toFixed(2))) : String(Math.round(value)).replace(/\B(?=(?:\d{3})+$)/g, ",");

@@ -4,7 +4,7 @@ import type { Random } from "../../sim/random";
 import type { MachineFigures } from "../result";
 import type { SceneTime } from "../scenario";
 import type { Machine, Software } from "./machine";
-import type { Value } from "./values";
+import type { Value } from "./versioned-values";
 import { drawTime } from "./world";
 import type { World } from "./world";
 

@@ -8,7 +8,7 @@ import { fixedMs } from "../limits";
 import type { WriteRecord } from "../recording";
 import type { MachineFigures } from "../result";
 import type { Machine, Software, Work } from "./machine";
-import { Value } from "./values";
+import { Value } from "./versioned-values";
 import { Fifo } from "./fifo";
 import type { World } from "./world";
 

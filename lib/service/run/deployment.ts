@@ -3,15 +3,15 @@ import { leastLoaded, randomChoices, randomServer, roundRobin } from "../../stru
 import type { LoadBalancer } from "../../structures/load-balancers";
 import type { BalancingMethod, MachineSize } from "../design";
 import { serviceLimits } from "../limits";
-import { priceList } from "../parts";
-import type { RentedParts } from "../parts";
+import { priceList } from "../price-list";
+import type { RentedParts } from "../price-list";
 import type { PartName } from "../result";
 import { CacheServer } from "./cache";
 import { Shard } from "./database";
 import { JobQueue } from "./jobs";
 import { Machine } from "./machine";
-import type { Attempt } from "./tasks";
-import type { Value } from "./values";
+import type { Attempt } from "./run-handlers";
+import type { Value } from "./versioned-values";
 import type { World } from "./world";
 
 /** The machines that users reach, at home or overseas. */

@@ -6,8 +6,8 @@ import type { MachineFigures, ServiceEvent } from "../result";
 import type { SceneFault } from "../scenario";
 import type { Deployment } from "./deployment";
 import type { Machine } from "./machine";
-import { ownerOf } from "./values";
-import type { Value } from "./values";
+import { ownerOf } from "./versioned-values";
+import type { Value } from "./versioned-values";
 import { drawTime } from "./world";
 import type { World } from "./world";
 

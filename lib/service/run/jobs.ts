@@ -5,8 +5,8 @@ import { close, openSpan } from "../recording";
 import type { Span } from "../recording";
 import type { MachineFigures } from "../result";
 import type { Machine, Software } from "./machine";
-import { Attempt } from "./tasks";
-import type { Value } from "./values";
+import { Attempt } from "./run-handlers";
+import type { Value } from "./versioned-values";
 import { Fifo } from "./fifo";
 import type { World } from "./world";
 

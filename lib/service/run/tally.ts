@@ -2,8 +2,8 @@
 import type { Millis } from "../../protocol";
 import type { LongestWait, RequestFigures, UserOutcome } from "../result";
 import type { SceneKind } from "../scenario";
-import type { Wait } from "./tasks";
-import type { Value, Write } from "./values";
+import type { Wait } from "./run-handlers";
+import type { Value, Write } from "./versioned-values";
 import type { World } from "./world";
 
 type Count = keyof RequestFigures["bySecond"];

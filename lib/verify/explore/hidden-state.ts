@@ -7,7 +7,7 @@
 import { cloneDraft, thawedCopy } from "../../model/data";
 import type { Data } from "../../model/data";
 import { isDeeplyFrozen } from "../../model/deeply-frozen";
-import { ownFields } from "../../model/own-fields";
+import { ownFields } from "../../model/strip-internal-fields";
 import { handlerName } from "../../step";
 import type { Input } from "../../step";
 

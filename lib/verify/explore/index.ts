@@ -2,7 +2,7 @@
 export type { Bound, FaultBounds } from "../../options/fault-bounds";
 export { checkContract } from "./contract";
 export type { Assumption, ContractOptions, ContractReport, SwitchedOff } from "./contract";
-export type { DeclaredCheck, DeclaredOptions, RemovedPart } from "./declared";
+export type { DeclaredCheck, DeclaredOptions, RemovedPart } from "./check-with-assumptions";
 export { explore, exploreInSlices, interruptedExploration } from "./explore";
 export type { Counterexample, Exploration, ExplorationFailure, Verdict } from "./exploration";
 export { knockOut } from "./knock-out";

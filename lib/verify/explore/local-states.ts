@@ -7,7 +7,7 @@ import type { Effect } from "../../step";
 import type { Network, Time } from "./options";
 import { PairMap, Pairs, Sequences } from "./tables";
 import type { Values } from "./values";
-import { rounded } from "./zones";
+import { rounded } from "./clock-zones";
 
 /** A node's state, saved data and timers, as interned ids. */
 export interface Slot {

@@ -4,7 +4,7 @@
  * its guarantees.
  */
 import type { Script } from "../../model/clients";
-import { cardProperties } from "../../options/card-properties";
+import { cardProperties } from "../../options/default-properties";
 import { checkClients, checkProperties } from "../../options/common";
 import { ownField } from "../../model/data";
 import { checkFaultBounds } from "../../options/fault-bounds";

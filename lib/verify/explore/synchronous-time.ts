@@ -1,5 +1,5 @@
 /**
- * Lets synchronous time pass in the model checker's current state. The state's zone (see `zones.ts`) is spread over the
+ * Lets synchronous time pass in the model checker's current state. The state's zone (see `clock-zones.ts`) is spread over the
  * nodes' timers: each stores its range, and its ties to other timers if it has any. A handler that sets a timer writes
  * only a range, which frees that timer of all ties. Timers of fixed length never have ties, unless time may pass at any
  * moment.
@@ -9,8 +9,8 @@ import type { Data, NodeId } from "../../protocol";
 import type { SetTimer } from "./local-states";
 import type { ProtocolRows } from "./protocol-rows";
 import { Pairs } from "./tables";
-import { afterAnyWait, atFiring, firesAtOneMoment, isTied, mayFireFirst, rounded } from "./zones";
-import type { Zone } from "./zones";
+import { afterAnyWait, atFiring, firesAtOneMoment, isTied, mayFireFirst, rounded } from "./clock-zones";
+import type { Zone } from "./clock-zones";
 
 /** The interned id of each node's set of timers. */
 type TimerSets = readonly number[];

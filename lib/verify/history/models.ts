@@ -1,4 +1,4 @@
-/** The built-in sequential specifications for the history checkers. `shapes.ts` lists their operations and results. */
+/** The built-in sequential specifications for the history checkers. `validate-operations.ts` lists their operations and results. */
 import { canonical, ownField, sameData } from "../../model/data";
 import { refuseUnknown } from "../../options/errors";
 import type { Data } from "../../protocol";
@@ -7,7 +7,7 @@ import type { Fields } from "./operations";
 import { queue } from "./queue";
 import { compareAndSetKinds, registerKinds, registerLike } from "./register";
 import { formatReportValue } from "./sentences";
-import { withShapes } from "./shapes";
+import { withShapes } from "./validate-operations";
 import type { DeterministicModel, NondeterministicModel } from "./model";
 
 /** The options of the register and key-value models. */

@@ -1,4 +1,4 @@
-/** Helpers that parse the standard operations listed in `shapes.ts`. */
+/** Helpers that parse the standard operations listed in `validate-operations.ts`. */
 import { canonical } from "../../model/data";
 import type { Data } from "../../protocol";
 

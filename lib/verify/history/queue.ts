@@ -19,7 +19,7 @@ import { changesNothing, fieldsOf } from "./operations";
 import type { Fields } from "./operations";
 import { firstInFirstOut, takenBy } from "./queue-order";
 import { formatReportValue } from "./sentences";
-import { withShapes } from "./shapes";
+import { withShapes } from "./validate-operations";
 
 const queueKinds = ["enqueue", "dequeue"];
 

@@ -3,8 +3,8 @@ import { remarksOnPass } from "../../options/vacuity";
 import type { Operation } from "../../protocol";
 import { counted } from "../../text/plural";
 import { rounded } from "./sentences";
-import { checkShapes } from "./shapes";
-import type { Reading } from "./shapes";
+import { checkShapes } from "./validate-operations";
+import type { Reading } from "./validate-operations";
 import { hasJudgedResult, remarksOn } from "./well-formed";
 
 /** The result of a history check: the condition held, was violated, or could not be decided within the limits. */

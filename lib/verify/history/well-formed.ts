@@ -49,7 +49,7 @@ export function hasJudgedResult(operation: Operation): boolean {
   return operation.returned !== undefined && !mayBeSilent(operation.operation) && !wasRefused(operation);
 }
 
-/** The operations of `shapes.ts` whose results are checked, and those whose results are ignored. */
+/** The operations of `validate-operations.ts` whose results are checked, and those whose results are ignored. */
 const kindsWithResult = ["read", "get", "contains", "members", "dequeue", "compareAndSet", "transfer"];
 const kindsWithoutResult = ["write", "put", "delete", "append", "enqueue"];
 

@@ -9,9 +9,9 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
-import { codeVersionOf } from "../../../app/course/released-chapters";
+import { codeVersionOf } from "../../../app/course/earlier-chapter-versions";
 import { readNotebook } from "../../../app/notebook/notebook";
-import { encodeLink } from "../../../app/page/model/link";
+import { encodeLink } from "../../../app/page/model/share-link";
 import { copyOfTheCourse, type CourseFolder } from "../support/course";
 import {
   cellOf,

@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import { encodeLink } from "../../../app/page/model/link";
+import { encodeLink } from "../../../app/page/model/share-link";
 import { cellOf, expectOnce, scrollTo } from "../support/harness";
 import {
   button,

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { writeSite } from "../../../app/cli/site/write";
 import { Writer } from "../../../app/cli/terminal";
-import type { FamousFailure } from "../../../app/course/failures";
+import type { FamousFailure } from "../../../app/course/famous-failures";
 import { failures, phone, twoTapsTellAll } from "../support/failure-page";
 import { serveFolder, type StaticServer } from "../support/static-server";
 import { openMore } from "../support/player-parts";

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { BrowserContext } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { compareOutputs } from "../../../app/notebook/compare";
+import { compareOutputs } from "../../../app/notebook/compare-outputs";
 import { parseNotebook } from "../../../app/notebook/nbformat";
 import { copyOfTheCourse, withSampleChapters, shortAnswers, type CourseFolder } from "../support/course";
 import { cellOf, expectOnce, newContext, open, outputOf, poll, savedIs, serve } from "../support/harness";

@@ -5,7 +5,7 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, onTestFinished, test } from "vitest";
 import { controlMime, predictMime } from "../../../app/notebook/display";
 import { fingerprintOf } from "../../../app/notebook/fingerprint";
-import { parseMergeSide } from "../../../app/work/update-copy";
+import { parseMergeSide } from "../../../app/work/update-chapter-copy";
 import { makeCourse, shown, type CellSource } from "../support/course";
 import { cellOf, expectOnce, launch, newContext, open, poll, scrollTo } from "../support/harness";
 import { isInWindow } from "../support/player-parts";

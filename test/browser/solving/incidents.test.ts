@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import type { Browser, BrowserContext, BrowserContextOptions, Locator } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
-import { slowShop, vanishedChange } from "../../../lib/problems/incidents/complaints";
+import { slowShop, vanishedChange } from "../../../lib/problems/incidents/incident-kinds";
 import { openIncident } from "../../../lib/problems/incidents/open";
 import { fragmentOf } from "../../../lib/problems/link";
 import { roundDrawing } from "../../../lib/problems/practise";

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import type { Browser } from "playwright-core";
 import { checkNotebook, parseNotebook, type Cell, type Notebook } from "../../../app/notebook/nbformat";
-import { compareOutputs, describeDifference } from "../../../app/notebook/compare";
-import { pathCleaner } from "../../../app/notebook/normalise";
+import { compareOutputs, describeDifference } from "../../../app/notebook/compare-outputs";
+import { pathCleaner } from "../../../app/notebook/normalise-outputs";
 import { tagsOf } from "../../../app/notebook/run";
 import { copyOfTheCourse } from "./course";
 import { cellOf, ended, kernelIs, newContext, open, savedIs, TestServer } from "./harness";

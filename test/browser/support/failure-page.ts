@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { BrowserContextOptions, Locator, Page } from "playwright-core";
-import { failuresIn, type FamousFailure } from "../../../app/course/failures";
+import { failuresIn, type FamousFailure } from "../../../app/course/famous-failures";
 import { readNotebook } from "../../../app/notebook/notebook";
 import { poll } from "./harness";
 

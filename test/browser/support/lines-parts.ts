@@ -11,7 +11,7 @@ import { chaptersOfTheCourse, copyOfTheCourse, type CourseFolder } from "./cours
 import { withPlainElection } from "./plain-election";
 import { scrollTo } from "./harness";
 import { buttonOf, touchPlayer } from "./player-parts";
-import { protocolName } from "../../../lib/line-coverage/names";
+import { protocolName } from "../../../lib/line-coverage/protocol-file-titles";
 
 const library = join(import.meta.dirname, "../../../lib");
 

@@ -5,7 +5,7 @@ import { grading } from "distlab";
 import { describe, expect, test } from "vitest";
 import { readMutant } from "../../../app/grade/mutants/read";
 import { playerMimeType, type PlayerModel } from "../../../lib/draw/player/model";
-import { heightOf } from "../../../lib/grade/feedback/fit";
+import { heightOf } from "../../../lib/grade/feedback/fit-to-terminal";
 import { resultBundles } from "../../../lib/grade/feedback/shown-result";
 import { exportsOf } from "./exports-of";
 

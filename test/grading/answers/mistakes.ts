@@ -16,7 +16,7 @@ import type { JudgedAnswer } from "../../../lib/grade/realm/guest-answer";
 import type * as realm from "../../../lib/grade/realm/realm";
 import type { Failure } from "../../../lib/grade/checks/run-checks";
 import type { SteppedCase } from "../../../lib/grade/feedback/stepped-case";
-import { rulesOf } from "../../../lib/line-coverage/reading";
+import { rulesOf } from "../../../lib/line-coverage/hits-to-lines";
 import { grading, root } from "./both-ways";
 
 const built = (name: string): unknown => createRequire(__filename)(join(root, "lib/dist/grade", name));

@@ -1,12 +1,12 @@
 /** The points of predictions, counterexamples, challenges, designs and labs, and what the exporters pass on. */
 import { describe, expect, test, vi } from "vitest";
 import { always, grading, type AnyProtocol } from "distlab";
-import { assignmentNotebook } from "../../../app/grade/nbgrader";
+import { assignmentNotebook } from "../../../app/grade/nbgrader-assignments";
 import { autograder } from "../../../app/grade/portable/classroom50";
 import { gradescopeFiles } from "../../../app/grade/portable/gradescope";
-import { judgeLab, type StartJudge } from "../../../lib/grade/processes/lab-schedule";
+import { judgeLab, type StartJudge } from "../../../lib/grade/processes/parallel-lab-judging";
 import { challenges } from "../../../lib/labs/challenges/judge";
-import { costOf } from "../../../lib/service/parts";
+import { costOf } from "../../../lib/service/price-list";
 import { options as shop } from "../../exercises/28-design-a-service/small-shop.checks";
 import { commandLine } from "../../programs/cli/fakes";
 import { lab, labResult } from "../class/small-lab";

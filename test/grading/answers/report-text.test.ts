@@ -2,8 +2,8 @@
 import { describe, expect, test } from "vitest";
 import { differenceOf } from "../../../lib/grade/feedback/difference";
 import { condenseRunLines, explainResult, plainHint } from "../../../lib/grade/feedback/explain";
-import { failuresToExplain } from "../../../lib/grade/feedback/report-choices";
-import { fitted, heightOf } from "../../../lib/grade/feedback/fit";
+import { failuresToExplain } from "../../../lib/grade/feedback/select-report-parts";
+import { fitted, heightOf } from "../../../lib/grade/feedback/fit-to-terminal";
 import { measureHistories, measureText } from "../../../lib/grade/feedback/measures";
 import { resultBundles } from "../../../lib/grade/feedback/shown-result";
 import { checkMimeType } from "../../../lib/grade/result";

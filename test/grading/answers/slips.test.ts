@@ -7,7 +7,7 @@ import { runInNewContext } from "node:vm";
 import * as library from "distlab";
 import ts from "typescript";
 import { describe, expect, test } from "vitest";
-import { unwrittenFunctions } from "../../../lib/grade/debug/source-slips";
+import { unwrittenFunctions } from "../../../lib/grade/debug/source-mistakes";
 import { consoleMethods, makeInspector } from "../../../lib/grade/realm/guest-console";
 import { sampledIf } from "../../support/sample";
 import { grading, root } from "./both-ways";

@@ -4,7 +4,7 @@ import { readMutant } from "../../../app/grade/mutants/read";
 import { steppedCase } from "../../../lib/grade/feedback/stepped-case";
 import type { SteppedCase } from "../../../lib/grade/feedback/stepped-case";
 import { recordJudgeMessage, emptyJudgeReport } from "../../../lib/grade/processes/messages";
-import { rulesOf } from "../../../lib/line-coverage/reading";
+import { rulesOf } from "../../../lib/line-coverage/hits-to-lines";
 import { grading, root } from "./both-ways";
 import { mistakenLines, wrongAnswersTo } from "./mistakes";
 

@@ -6,7 +6,7 @@ import { createServer, type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { howToGetBubblewrap } from "../../../app/grade/namespaces";
+import { howToGetBubblewrap } from "../../../app/grade/diagnose-bubblewrap";
 import { createScratchFolder, defaultLimits, findSandbox, probeBubblewrap } from "../../../app/grade/sandbox";
 
 /** What an older bubblewrap does with an option that it does not know. */

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { oncePerGroup, similarAnswers, similarHtml } from "../../../app/grade/reports/similar";
 import type { SimilarPair } from "../../../app/grade/reports/similar";
-import { latestAnswers } from "../../../app/grade/roster/attempts";
+import { latestAnswers } from "../../../app/grade/roster/merge-attempts";
 import { readMutants } from "../../../app/grade/mutants/read";
 import { id, right, root, stub } from "./submissions/class";
 

@@ -1,7 +1,7 @@
 /** The points in each report, and the assignment in each exported grader. */
 import type { grading } from "distlab";
 import { describe, expect, test, vi } from "vitest";
-import { assignmentNotebook } from "../../../app/grade/nbgrader";
+import { assignmentNotebook } from "../../../app/grade/nbgrader-assignments";
 import { classroom50Files } from "../../../app/grade/portable/classroom50";
 import { gradescopeFiles } from "../../../app/grade/portable/gradescope";
 import {

@@ -8,7 +8,7 @@ import { readMutants } from "../../../app/grade/mutants/read";
 import { gradescopeFiles } from "../../../app/grade/portable/gradescope";
 import { KernelClient } from "../../../app/kernel/client/client";
 import { parseNotebook } from "../../../app/notebook/nbformat";
-import { designsIn } from "../../../app/work/other-design";
+import { designsIn } from "../../../app/work/alternative-design";
 import { commandLine } from "../../programs/cli/fakes";
 import { root, write } from "../class/submissions/class";
 

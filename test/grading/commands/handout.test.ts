@@ -17,7 +17,7 @@ import { dirname, join, relative } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { writeHandout } from "../../../app/grade/portable/handout";
 import { parseNotebook } from "../../../app/notebook/nbformat";
-import { exercisesAnsweredBy } from "../../../app/notebook/summary";
+import { exercisesAnsweredBy } from "../../../app/notebook/summary-section";
 import { exerciseIds } from "../../../lib/grade/loader";
 import { right, root } from "../class/submissions/class";
 

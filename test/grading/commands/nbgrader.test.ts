@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { assignmentNotebook } from "../../../app/grade/nbgrader";
+import { assignmentNotebook } from "../../../app/grade/nbgrader-assignments";
 import { readMutant } from "../../../app/grade/mutants/read";
 import { KernelClient } from "../../../app/kernel/client/client";
 import { parseNotebook } from "../../../app/notebook/nbformat";

@@ -2,7 +2,7 @@
 // @module-tag release
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { parseReleases } from "../../../app/cli/commands/publishing";
+import { parseReleases } from "../../../app/cli/commands/publishing-options";
 import type { Context } from "../../../app/cli/context";
 import { collectCourseData } from "../../../app/site/course";
 

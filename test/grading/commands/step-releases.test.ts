@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { readStepCode, stepSourcePath } from "../../../app/course/step-code";
+import { readStepCode, stepSourcePath } from "../../../app/course/lab-step-code";
 import { writeHandout } from "../../../app/grade/portable/handout";
 import { addSiteAssets } from "../../../app/site/assets";
 import { exercisesFile } from "../../../app/site/formats";

@@ -7,8 +7,8 @@ import type { ServiceBrief, ServiceCalls, ServiceDesign, ServiceHandler, Service
 import { optionalAmong } from "../../../app/course/chapter-headers";
 import { variantsOf } from "../../../app/grade/mutants/examine";
 import { readMutants } from "../../../app/grade/mutants/read";
-import { designsIn, withOtherDesign } from "../../../app/work/other-design";
-import { costOf } from "../../../lib/service/parts";
+import { designsIn, withOtherDesign } from "../../../app/work/alternative-design";
+import { costOf } from "../../../lib/service/price-list";
 import { options as orders } from "../../exercises/28-design-a-service/orders.checks";
 import { options as sale } from "../../exercises/28-design-a-service/sale.checks";
 import { options as shop } from "../../exercises/28-design-a-service/small-shop.checks";

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { simulate } from "distlab";
 import type { AnyProtocol } from "distlab";
-import { holding, type Hold } from "../../../lib/labs/holding";
+import { holding, type Hold } from "../../../lib/labs/held-requests";
 import {
   faultsOf,
   longFaultText,

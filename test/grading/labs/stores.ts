@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { transformSync } from "esbuild";
 import type { Store } from "distlab";
-import { programAfter, stepSourcePath } from "../../../app/course/step-code";
+import { programAfter, stepSourcePath } from "../../../app/course/lab-step-code";
 
 export const root = join(import.meta.dirname, "../../..");
 export const id = "24-build-a-store/store";

@@ -2,7 +2,7 @@
 // @module-tag long
 import { afterEach, expect, test, vi } from "vitest";
 import type { Spec } from "../../../lib/draw/chart/channels";
-import { ownChart } from "../../../lib/draw/chart/own";
+import { ownChart } from "../../../lib/draw/chart/custom-spec";
 import { show } from "../../../lib/draw/show";
 import { colourValue } from "../../../lib/draw/theme";
 import { allOf, readMarkup } from "./markup";

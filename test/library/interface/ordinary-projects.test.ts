@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { always, explore } from "distlab";
 import type { Protocol } from "distlab";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { brokenTypes, readTypeFields, typeFieldsOf } from "../../../app/release/type-fields";
+import { brokenTypes, readTypeFields, typeFieldsOf } from "../../../app/release/record-type-fields";
 
 const root = join(import.meta.dirname, "../../..");
 

@@ -3,8 +3,8 @@ import ts from "typescript";
 import { describe, expect, test } from "vitest";
 import { withCounters } from "../../../lib/line-coverage/counters";
 import { changesBetween, Hits } from "../../../lib/line-coverage/hits";
-import { withoutCounters } from "../../../lib/line-coverage/marks";
-import { decisionOf, momentsOf, rulesOf } from "../../../lib/line-coverage/reading";
+import { withoutCounters } from "../../../lib/line-coverage/counter-runtime";
+import { decisionOf, momentsOf, rulesOf } from "../../../lib/line-coverage/hits-to-lines";
 
 /** Calls the function `main` of a text with counters. */
 function counted(text: string, ...given: unknown[]) {

@@ -9,10 +9,10 @@ import { beforeAll, expect, test } from "vitest";
 import type * as Library from "distlab";
 import { withCounters } from "../../../lib/line-coverage/counters";
 import type { CodeFile } from "../../../lib/line-coverage/model";
-import { filesUsedBy, hasRules, isProtocolFile, protocolName } from "../../../lib/line-coverage/names";
+import { filesUsedBy, hasRules, isProtocolFile, protocolName } from "../../../lib/line-coverage/protocol-file-titles";
 import { keyLinesOf } from "../../../lib/line-coverage/effects";
-import { rulesOf } from "../../../lib/line-coverage/reading";
-import type { linesOfRun } from "../../../lib/line-coverage/run-lines";
+import { rulesOf } from "../../../lib/line-coverage/hits-to-lines";
+import type { linesOfRun } from "../../../lib/line-coverage/replay-with-counters";
 
 const protocols = join(import.meta.dirname, "../../../lib/protocols");
 const files = new Map<string, CodeFile>();
@@ -20,7 +20,7 @@ const files = new Map<string, CodeFile>();
 let counted: typeof Library & { linesOfRun: typeof linesOfRun };
 
 beforeAll(async () => {
-  const contents = ["../sim", "./index", "../line-coverage/run-lines"]
+  const contents = ["../sim", "./index", "../line-coverage/replay-with-counters"]
     .map((path) => `export * from "${path}";`)
     .join("");
   const { outputFiles } = await build({

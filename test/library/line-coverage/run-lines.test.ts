@@ -2,7 +2,7 @@
 // @module-tag long
 import { expect, test } from "vitest";
 import { brokenProtocols, explore, raft, simulate } from "distlab";
-import { linesOfRun, partEvents } from "../../../lib/line-coverage/run-lines";
+import { linesOfRun, partEvents } from "../../../lib/line-coverage/replay-with-counters";
 
 test.each(brokenProtocols)("$name, in stormy simulations", ({ protocol }) => {
   const storm = { network: { loss: 0.1, duplication: 0.1 }, faults: { crashes: 2, restarts: 2 } };

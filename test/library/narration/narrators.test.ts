@@ -25,7 +25,7 @@ import {
 } from "distlab";
 import type { Fault, Narrator, Run } from "distlab";
 import { expect, test } from "vitest";
-import type { NarratedModel } from "../../../lib/draw/narration/facts";
+import type { NarratedModel } from "../../../lib/draw/narration/node-labels";
 import { transcriptOf } from "./transcript";
 
 const runOf = (protocol: Run["options"]["protocol"], untilMs: number, ...faults: Fault[]): Run =>

@@ -22,7 +22,7 @@ import type { Fault, Narrator } from "distlab";
 import { expect, test } from "vitest";
 import { canvas } from "../../../lib/draw/canvas";
 import { markup } from "../../../lib/draw/element";
-import type { NarratedModel } from "../../../lib/draw/narration/facts";
+import type { NarratedModel } from "../../../lib/draw/narration/node-labels";
 import { splitAtNames } from "../../../lib/draw/narration/model";
 import { drawnColours } from "../../../lib/draw/theme";
 import { pictureAt } from "./transcript";

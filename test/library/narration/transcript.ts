@@ -1,9 +1,9 @@
 /** A narrated player without a browser: its picture at a stop, and all its stops as text. */
 import { machinesMoment } from "../../../lib/draw/machines/moment";
-import type { NarratedModel } from "../../../lib/draw/narration/facts";
+import type { NarratedModel } from "../../../lib/draw/narration/node-labels";
 import type { Stop } from "../../../lib/draw/narration/model";
 import { paintNarrated } from "../../../lib/draw/narration/paint";
-import { layOutNarrated } from "../../../lib/draw/narration/places";
+import { layOutNarrated } from "../../../lib/draw/narration/node-layout";
 
 export function pictureAt(model: NarratedModel, stop: Stop, isNarrow = false) {
   const [position, layout] = [{ index: stop.step, at: stop.at, isMoving: false }, layOutNarrated(model, isNarrow)];

@@ -3,8 +3,8 @@ import { crash, delay, paxos, paxosNarrator, playerModel, simulate } from "distl
 import type { Narrator } from "distlab";
 import { expect, test } from "vitest";
 import { element, markup } from "../../../lib/draw/element";
-import type { NarratedModel } from "../../../lib/draw/narration/facts";
-import { renderStops } from "../../../lib/draw/narration/still";
+import type { NarratedModel } from "../../../lib/draw/narration/node-labels";
+import { renderStops } from "../../../lib/draw/narration/static-picture";
 import { colourValue } from "../../../lib/draw/theme";
 import { pictureAt } from "./transcript";
 

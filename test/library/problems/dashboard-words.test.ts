@@ -1,7 +1,7 @@
 /** A dashboard can be read without seeing it. */
 import { expect, test } from "vitest";
 import { evidenceHtml } from "../../../lib/problems/incidents/evidence";
-import { valuesAt } from "../../../lib/problems/incidents/graph";
+import { valuesAt } from "../../../lib/problems/incidents/dashboard-chart";
 
 const series = [
   { name: "db-1", values: [40, 40, 100, 100, 45] },

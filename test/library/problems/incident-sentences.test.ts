@@ -1,14 +1,19 @@
 /** What the incidents of "On call" say, against their runs: named events occur, faults hit, and reasons are true. */
 import { describe, expect, test } from "vitest";
-import { chargedTwice, hangingTransfers, slowShop, vanishedChange } from "../../../lib/problems/incidents/complaints";
-import type { Complaint } from "../../../lib/problems/incidents/complaints";
+import {
+  chargedTwice,
+  hangingTransfers,
+  slowShop,
+  vanishedChange,
+} from "../../../lib/problems/incidents/incident-kinds";
+import type { Complaint } from "../../../lib/problems/incidents/incident-kinds";
 import { planText } from "../../../lib/problems/incidents/debrief";
 import { evidenceText } from "../../../lib/problems/incidents/evidence";
-import { graphSvg, momentText, secondAt } from "../../../lib/problems/incidents/graph";
+import { graphSvg, momentText, secondAt } from "../../../lib/problems/incidents/dashboard-chart";
 import type { Graph, Outcome, Panel } from "../../../lib/problems/incidents/incident";
-import { runHang } from "../../../lib/problems/incidents/logs/hang-run";
-import { runTwice } from "../../../lib/problems/incidents/logs/twice-run";
-import { runVanished } from "../../../lib/problems/incidents/logs/vanished-run";
+import { runHang } from "../../../lib/problems/incidents/logs/hanging-transfers-system";
+import { runTwice } from "../../../lib/problems/incidents/logs/double-charge-system";
+import { runVanished } from "../../../lib/problems/incidents/logs/lost-write-system";
 import { openIncident } from "../../../lib/problems/incidents/open";
 import { rollBack, stopRetries } from "../../../lib/problems/incidents/shop/actions";
 import { runShop, shopOf, shopSeeds } from "../../../lib/problems/incidents/shop/run";

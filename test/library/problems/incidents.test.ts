@@ -8,14 +8,14 @@ import {
   hangingTransfers,
   slowShop,
   vanishedChange,
-} from "../../../lib/problems/incidents/complaints";
-import type { Complaint } from "../../../lib/problems/incidents/complaints";
+} from "../../../lib/problems/incidents/incident-kinds";
+import type { Complaint } from "../../../lib/problems/incidents/incident-kinds";
 import { evidenceText } from "../../../lib/problems/incidents/evidence";
 import type { Graph, Incident, Panel, Row } from "../../../lib/problems/incidents/incident";
-import { nowMs, runHang } from "../../../lib/problems/incidents/logs/hang-run";
+import { nowMs, runHang } from "../../../lib/problems/incidents/logs/hanging-transfers-system";
 import { timeOf } from "../../../lib/problems/incidents/logs/machines";
-import { runTwice } from "../../../lib/problems/incidents/logs/twice-run";
-import { runVanished } from "../../../lib/problems/incidents/logs/vanished-run";
+import { runTwice } from "../../../lib/problems/incidents/logs/double-charge-system";
+import { runVanished } from "../../../lib/problems/incidents/logs/lost-write-system";
 import { openIncident } from "../../../lib/problems/incidents/open";
 import { failOver, generalActions, shedLoad, takeOut } from "../../../lib/problems/incidents/shop/actions";
 import { firstLook } from "../../../lib/problems/incidents/shop/case";

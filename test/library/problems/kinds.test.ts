@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import type { ProblemKind } from "../../../lib/problems/kind";
 import { kinds } from "../../../lib/problems/kinds";
-import { noneOfThese } from "../../../lib/problems/none";
+import { noneOfThese } from "../../../lib/problems/none-of-these";
 import { aimsOf, drawProblem, mark, readProblem, roundOf } from "../../../lib/problems/problem";
 import type { Problem } from "../../../lib/problems/problem";
 import { sampledIf } from "../../support/sample";

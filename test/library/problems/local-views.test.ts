@@ -4,8 +4,8 @@ import { describe, expect, test } from "vitest";
 import { always, canonical, explore, figure } from "../../../lib";
 import { kinds } from "../../../lib/problems/kinds";
 import { playScript } from "../../../lib/problems/local-views/script";
-import { claimsOf } from "../../../lib/problems/local-views/seat";
-import type { Scene, SeatKind } from "../../../lib/problems/local-views/seat";
+import { claimsOf } from "../../../lib/problems/local-views/what-a-node-knows";
+import type { Scene, SeatKind } from "../../../lib/problems/local-views/what-a-node-knows";
 import type { Data, Out, Protocol } from "../../../lib/protocol";
 import { sampledIf } from "../../support/sample";
 

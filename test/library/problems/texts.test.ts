@@ -6,8 +6,8 @@ import type { Figure } from "../../../lib/draw/figure/types";
 import type { ProblemKind } from "../../../lib/problems/kind";
 import { kinds } from "../../../lib/problems/kinds";
 import { mark, readProblem, roundOf } from "../../../lib/problems/problem";
-import { claimsOf } from "../../../lib/problems/local-views/seat";
-import type { SeatKind } from "../../../lib/problems/local-views/seat";
+import { claimsOf } from "../../../lib/problems/local-views/what-a-node-knows";
+import type { SeatKind } from "../../../lib/problems/local-views/what-a-node-knows";
 
 const nameOf = ({ id }: ProblemKind): string => id.split("/")[1]!;
 const drawn = (figure: Figure): string =>

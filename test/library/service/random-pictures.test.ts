@@ -11,7 +11,7 @@ import { paintLegend } from "../../../lib/service/picture/legend";
 import { sampleService } from "../../../lib/service/picture/sampler";
 import { label, layer, widthOf } from "../../../lib/service/picture/shapes";
 import { stageOf, type Stage } from "../../../lib/service/picture/animation";
-import { storyOf } from "../../../lib/service/picture/stops";
+import { storyOf } from "../../../lib/service/picture/key-moments";
 import { createRandom } from "../../../lib/sim/random";
 import { serviceScenes } from "../../support/service-scenarios";
 

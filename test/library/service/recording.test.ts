@@ -2,7 +2,7 @@
 // @module-tag long
 import { expect, test } from "vitest";
 import type { ServiceHandler } from "distlab";
-import type { ServiceChange } from "../../../lib/service/run/changes";
+import type { ServiceChange } from "../../../lib/service/run/operator-actions";
 import { recordService, simulateService } from "../../../lib/service/simulate";
 import { serviceScenes } from "../../support/service-scenarios";
 import { machineOf, sum } from "./support";

@@ -3,7 +3,7 @@
 import { crash, drop, pause, player, restart, sequential, service, simulate, tell, withChanges } from "distlab";
 import type { Fault, Narrator, Run, RunChange } from "distlab";
 import { expect, test } from "vitest";
-import { checksumOf } from "../../../app/page/model/link";
+import { checksumOf } from "../../../app/page/model/share-link";
 import { answerRequest, type ChangedRun } from "../../../lib/what-if";
 
 const counter = service({ state: { count: 0 }, requests: { add: (state) => ++state.count } });

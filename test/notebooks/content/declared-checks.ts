@@ -3,7 +3,7 @@ import { emptyKernelValues, planOf } from "../../../app/notebook/dependencies/an
 import { textOf } from "../../../app/notebook/display";
 import { joinMultiline } from "../../../app/notebook/notebook";
 import type { Cell, MimeBundle, Notebook } from "../../../app/notebook/notebook";
-import type { Widened } from "../../../lib/verify/explore/widen";
+import type { Widened } from "../../../lib/verify/explore/widen-faults";
 import { startSharingKernel, type SharingKernel } from "../../support/shared-compiler";
 
 /** What a declared check found, as the kernel reports it. */

@@ -1,6 +1,6 @@
 /** The facts in a chapter's header are complete, and name exercises and cells that exist. */
-import { exerciseFactsIn } from "../../../app/course/chapter-facts";
-import { mainPathOf } from "../../../app/notebook/deeper";
+import { exerciseFactsIn } from "../../../app/course/exercise-metadata";
+import { mainPathOf } from "../../../app/notebook/going-deeper-sections";
 import { exerciseOf } from "../../../app/notebook/exercise";
 import { courseMetadataOf, isObject, type Json } from "../../../app/notebook/json";
 import type { Notebook } from "../../../app/notebook/notebook";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { drop } from "distlab";
 import { transformSync } from "esbuild";
 import { expect, test } from "vitest";
-import { mainPathOf } from "../../../app/notebook/deeper";
+import { mainPathOf } from "../../../app/notebook/going-deeper-sections";
 import { dependents } from "../../../app/notebook/dependencies/analysis";
 import { readNotebook } from "../../../app/notebook/notebook";
 import { codeCellsOf } from "../../../app/page/model/cell-code";

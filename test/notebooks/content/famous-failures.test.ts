@@ -8,7 +8,7 @@ import { transformSync } from "esbuild";
 import { describe, expect, test } from "vitest";
 import * as distlab from "distlab";
 import type { PlayerOptions, Run } from "distlab";
-import { failuresIn } from "../../../app/course/failures";
+import { failuresIn } from "../../../app/course/famous-failures";
 import { readNotebook } from "../../../app/notebook/notebook";
 import { offeredChanges, withChanges } from "../../../lib/what-if/changes";
 import type { ChangedRun } from "../../../lib/what-if/messages";

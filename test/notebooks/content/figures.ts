@@ -5,7 +5,7 @@ import { exerciseOf } from "../../../app/notebook/exercise";
 import { statementsOf } from "../../../app/notebook/dependencies/parse-cell";
 import type { Cell, Notebook } from "../../../app/notebook/notebook";
 import { outline } from "../../../app/notebook/outline";
-import { exercisesAnsweredBy, summaryCellsOf } from "../../../app/notebook/summary";
+import { exercisesAnsweredBy, summaryCellsOf } from "../../../app/notebook/summary-section";
 import type { FigureLayouts } from "../../../lib/draw/figure/types";
 import { layoutFaults, widthOf } from "../../library/draw/figure-faults";
 

@@ -1,11 +1,11 @@
 /** A chapter's main path and its computed metadata. Each rule has caught a twin. */
 import { expect, test } from "vitest";
-import { mainPathOf } from "../../../app/notebook/deeper";
+import { mainPathOf } from "../../../app/notebook/going-deeper-sections";
 import { courseMetadataOf } from "../../../app/notebook/json";
-import { describeSections, mainPathProblems, withComputedFields } from "../../../app/notebook/main-path";
+import { describeSections, mainPathProblems, withComputedFields } from "../../../app/notebook/main-path-metadata";
 import { minutesOf } from "../../../app/notebook/minutes";
 import { fromText } from "../../../app/notebook/text-form";
-import { parseMergeSide } from "../../../app/work/update-copy";
+import { parseMergeSide } from "../../../app/work/update-chapter-copy";
 import { mergeChapterUpdate } from "../../../app/work/merge-chapter";
 
 const deeper = '{"distlab":{"deeper":"Why?"}}';

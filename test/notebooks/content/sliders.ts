@@ -2,7 +2,7 @@
 import { statementsOf } from "../../../app/notebook/dependencies/parse-cell";
 import type { Cell, Notebook } from "../../../app/notebook/notebook";
 import { questionOf } from "../../../app/notebook/prediction";
-import { findHiddenCells } from "../../../app/page/model/hidden-cells";
+import { findHiddenCells } from "../../../app/page/model/hidden-until-predicted";
 
 /**
  * Follows the controls of the first cell through declarations, assignments and changes to objects. Unlike the page, it

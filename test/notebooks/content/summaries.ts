@@ -3,7 +3,7 @@ import { tableMime } from "../../../app/notebook/display";
 import { isObject } from "../../../app/notebook/json";
 import type { Cell, Notebook } from "../../../app/notebook/notebook";
 import { foldLabelOf } from "../../../app/notebook/prediction";
-import { exercisesAnsweredBy, summaryCellsOf } from "../../../app/notebook/summary";
+import { exercisesAnsweredBy, summaryCellsOf } from "../../../app/notebook/summary-section";
 import { declaresCheck } from "./declared-checks";
 
 /** More than this does not fit on one sheet with the figure. */

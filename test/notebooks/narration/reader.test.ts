@@ -2,7 +2,7 @@
 import { createRandom, narrate } from "distlab";
 import type { Run, RunChange } from "distlab";
 import { describe, expect, test } from "vitest";
-import { endOf, pendingAt } from "../../../lib/draw/narration/settled";
+import { endOf, pendingAt } from "../../../lib/draw/narration/is-outcome-final";
 import { changeStory, type ChangedStory } from "../../../lib/what-if/narrated-run";
 import { editedNotebooks, type Edit } from "../edits";
 import { stories } from "./chapters";

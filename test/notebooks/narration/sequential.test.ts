@@ -15,9 +15,9 @@ import {
 import type { Narrator, RunChange } from "distlab";
 import { expect, test } from "vitest";
 import { machinesMoment } from "../../../lib/draw/machines/moment";
-import type { NarratedModel } from "../../../lib/draw/narration/facts";
+import type { NarratedModel } from "../../../lib/draw/narration/node-labels";
 import { paintNarrated } from "../../../lib/draw/narration/paint";
-import { layOutNarrated } from "../../../lib/draw/narration/places";
+import { layOutNarrated } from "../../../lib/draw/narration/node-layout";
 import { endOfStep } from "../../../lib/trace/moments";
 import { answerRequest } from "../../../lib/what-if";
 import { judge, withRandomFaults } from "./judge";

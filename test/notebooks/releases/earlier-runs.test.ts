@@ -8,7 +8,7 @@ import * as distlab from "distlab";
 import type { AnyProtocol, Data, Schedule } from "distlab";
 import { expect, test } from "vitest";
 import { readNotebook } from "../../../app/notebook/notebook";
-import { checksumOf } from "../../../app/page/model/link";
+import { checksumOf } from "../../../app/page/model/share-link";
 import { parseLinkAddress } from "../../../app/page/model/link-address";
 import { resolveSharedLink } from "../../../app/page/model/resolve-link";
 import { selfContainedCells, rebuildNotebook } from "../../../app/page/model/shared-cells";

@@ -1,10 +1,10 @@
 /** Readers' own cells use a chapter's names. After an update, each such cell is still there, and still finds them. */
 import { expect, test } from "vitest";
 import { courseRoot } from "../../../app/course/paths";
-import { releasedCode } from "../../../app/course/released-chapters";
-import { namesDeclaredIn, namesNeededBy } from "../../../app/notebook/conflicts";
+import { releasedCode } from "../../../app/course/earlier-chapter-versions";
+import { namesDeclaredIn, namesNeededBy } from "../../../app/notebook/conflict-dependents";
 import type { Cell, Notebook } from "../../../app/notebook/notebook";
-import { readNotebooks, readRecords } from "../../../app/release/files";
+import { readNotebooks, readRecords } from "../../../app/release/record-files";
 import { sideOf } from "../../../app/work/disk/update/merge-file";
 import { mergeChapterUpdate, serialiseNotebook } from "../../../app/work/merge-chapter";
 

@@ -3,9 +3,9 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { predictMime } from "../../../app/notebook/display";
 import { readNotebook } from "../../../app/notebook/notebook";
-import { readNotebooks } from "../../../app/release/files";
-import { publicNamesFile, publicNamesIn } from "../../../app/release/programs";
-import { brokenPromises, readPromises, releasedChapterIds } from "../../../app/release/promises";
+import { readNotebooks } from "../../../app/release/record-files";
+import { publicNamesFile, publicNamesIn } from "../../../app/release/record-programs";
+import { brokenPromises, readPromises, releasedChapterIds } from "../../../app/release/check-compatibility";
 
 const root = join(import.meta.dirname, "../../..");
 

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { canonicalOutputs, multilineText } from "../../../app/notebook/canonical";
-import { mainPathOf } from "../../../app/notebook/deeper";
+import { mainPathOf } from "../../../app/notebook/going-deeper-sections";
 import { courseMetadataOf, type Json } from "../../../app/notebook/json";
 import { parseNotebook, type Notebook } from "../../../app/notebook/nbformat";
 import { cellOutputText } from "../../../app/notebook/output-text";

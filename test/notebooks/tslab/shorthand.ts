@@ -1,5 +1,5 @@
 /**
- * Stock tslab does not find a variable of an earlier cell in `{ name }` (see app/kernel/compiler/shorthand.ts): "name is not
+ * Stock tslab does not find a variable of an earlier cell in `{ name }` (see app/kernel/compiler/tslab-rewrite-fixes.ts): "name is not
  * defined". The chapters also run there, so they write `{ name: name }` or spread what they share.
  */
 import ts from "typescript";

@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "vitest";
 import { readNotebook } from "../../../app/notebook/notebook";
-import { summaryCellsOf } from "../../../app/notebook/summary";
+import { summaryCellsOf } from "../../../app/notebook/summary-section";
 import { declaresCheck, faultsOf, recordOf, runDeclaredChecks } from "../content/declared-checks";
 import { sampledIf } from "../../support/sample";
 

@@ -1,7 +1,7 @@
 /** What `npm run author` derives from a chapter: the sentences to read again, and the weeks of the lesson plans. */
 import { expect, test } from "vitest";
-import { withChangedPlans, withCurrentPlans } from "../../../app/author/plans";
-import { sentencesWithRemovedNumbers } from "../../../app/author/removed-numbers";
+import { withChangedPlans, withCurrentPlans } from "../../../app/author/update-lesson-plans";
+import { sentencesWithRemovedNumbers } from "../../../app/author/stale-numbers";
 import { predictMime } from "../../../app/notebook/display";
 import { fromText } from "../../../app/notebook/text-form";
 

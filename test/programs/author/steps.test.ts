@@ -2,10 +2,10 @@
 import { readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, test, vi } from "vitest";
-import { finishChapter, type FinishOptions, type Rules } from "../../../app/author/finish";
+import { finishChapter, type FinishOptions, type Rules } from "../../../app/author/finish-chapter";
 import { main } from "../../../app/author/main";
 import { testProblems } from "../../../app/author/related-tests";
-import { unfinishedDrafts, Workspace } from "../../../app/author/workspace";
+import { unfinishedDrafts, Workspace } from "../../../app/author/chapter-files";
 import { courseRoot } from "../../../app/course/paths";
 import { formatNotebook, parseNotebook } from "../../../app/notebook/nbformat";
 import { ChapterCopies } from "../../../app/work/disk/chapter-copies";

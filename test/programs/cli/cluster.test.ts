@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { runCluster } from "../../../app/cli/cluster/run";
 import type { Context } from "../../../app/cli/context";
 import { Writer } from "../../../app/cli/terminal";
-import { findProtocol } from "../../../app/cluster/catalogue";
+import { findProtocol } from "../../../app/cluster/built-in-protocols";
 import { bundled } from "../cluster/bundled";
 import type { Bundled } from "../cluster/bundled";
 import { commandLine, TextSink } from "./fakes";

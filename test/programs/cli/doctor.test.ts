@@ -4,9 +4,9 @@ import { describe, expect, test } from "vitest";
 import type { Context, Kernel } from "../../../app/cli/context";
 import { runDoctor } from "../../../app/cli/doctor/doctor";
 import type { Finding } from "../../../app/cli/doctor/findings";
-import { localMachine } from "../../../app/cli/doctor/machine";
+import { localMachine } from "../../../app/cli/doctor/system-access";
 import { findChromium } from "../../../app/cli/doctor/optional";
-import type { Machine } from "../../../app/cli/doctor/machine";
+import type { Machine } from "../../../app/cli/doctor/system-access";
 import { Writer } from "../../../app/cli/terminal";
 import { TextSink } from "./fakes";
 

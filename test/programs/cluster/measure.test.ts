@@ -1,7 +1,7 @@
 /** Real processes, measured: killed leaders are followed by others, and the figures are those that the simulator knows. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { measureCluster, measureEtcd } from "distlab";
-import { measureFailover } from "../../../app/cluster/measure";
+import { measureFailover } from "../../../app/cluster/measure-failover";
 import { bundled } from "./bundled";
 import type { Bundled } from "./bundled";
 

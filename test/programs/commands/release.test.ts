@@ -6,8 +6,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { courseRoot } from "../../../app/course/paths";
-import { readRecords, samplesFolder } from "../../../app/release/files";
-import { versionOf } from "../../../app/release/version";
+import { readRecords, samplesFolder } from "../../../app/release/record-files";
+import { versionOf } from "../../../app/release/set-version";
 
 test("a release sets the version, and records the next format", () => {
   const clone = mkdtempSync(join(tmpdir(), "distlab-released-"));

@@ -5,7 +5,7 @@ import type { Kernel, Session } from "@jupyterlab/services";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { WebSocket } from "ws";
 import { createMessage } from "../../../app/kernel/protocol/messages";
-import type { Execution } from "../../../app/course/contract";
+import type { Execution } from "../../../app/course/api-types";
 import type { CourseServer } from "../../../app/server/main";
 import { decodeFrame, encodeFrame, v1Protocol } from "../../../app/server/websocket-frames";
 import { isAlive } from "../../support/processes";

@@ -1,6 +1,6 @@
 /** "When you say 80% sure, how often are you right?", told fairly. */
 import { expect, test } from "vitest";
-import { describeCalibration, calibrationOf, confidencePercentsFor } from "../../../app/course/calibration";
+import { describeCalibration, calibrationOf, confidencePercentsFor } from "../../../app/course/confidence-calibration";
 
 const answers = (confidence: number | null, right: number, all: number) =>
   Array.from({ length: all }, (_, at) => ({ confidence, isRight: at < right }));

@@ -1,7 +1,7 @@
 /** A chapter's header decides about minutes, optional exercises and labs, wherever the course is read. */
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { exerciseFactsIn } from "../../../app/course/chapter-facts";
+import { exerciseFactsIn } from "../../../app/course/exercise-metadata";
 import { optionalAmong } from "../../../app/course/chapter-headers";
 import { courseRoot } from "../../../app/course/paths";
 import { graderFiles } from "../../../app/grade/portable/grader-files";

@@ -1,6 +1,6 @@
 /** The share of a host with 64 processors, from the files of Linux's control groups. */
 import { expect, test } from "vitest";
-import { usableCores } from "../../../app/course/cores";
+import { usableCores } from "../../../app/course/cpu-count";
 
 test.each<[string, Record<string, string>, string, number]>([
   ["", {}, "", 64],

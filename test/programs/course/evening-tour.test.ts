@@ -10,7 +10,7 @@ import {
   secondWeek,
 } from "../../../app/course/evening-tour";
 import { onCallId } from "../../../app/course/notebook-ids";
-import { mainPathOf } from "../../../app/notebook/deeper";
+import { mainPathOf } from "../../../app/notebook/going-deeper-sections";
 import { exerciseOf } from "../../../app/notebook/exercise";
 import { minutesOf } from "../../../app/notebook/minutes";
 import { parseNotebook } from "../../../app/notebook/nbformat";

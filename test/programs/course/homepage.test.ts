@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { homepageOf } from "../../../app/course/homepage";
+import { homepageOf } from "../../../app/course/published-url";
 
 test.each([
   ['{ "homepage": "https://ada.example/course" }', "https://ada.example/course/"],

@@ -12,7 +12,7 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { linkLibrary } from "../../../app/course/library-link";
+import { linkLibrary } from "../../../app/course/library-symlink";
 
 let top = "";
 beforeEach(() => {

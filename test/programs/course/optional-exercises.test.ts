@@ -1,7 +1,7 @@
 /** An optional exercise counts only where it is named. */
 import { dirname } from "node:path";
 import { expect, test } from "vitest";
-import { resolveExerciseIds } from "../../../app/cli/commands/exercise-ids";
+import { resolveExerciseIds } from "../../../app/cli/commands/exercise-arguments";
 import type { Context } from "../../../app/cli/context";
 import { findNotebook } from "../../../app/cli/run/notebooks";
 import { readSubmissions } from "../../../app/grade/submissions/read";

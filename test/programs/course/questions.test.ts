@@ -1,6 +1,6 @@
 /** The predictions of chapters: what was answered, beside what was right; nothing of what was not. */
 import { expect, test } from "vitest";
-import { answerStatusOf, questionsIn, settledPredictions } from "../../../app/course/questions";
+import { answerStatusOf, questionsIn, settledPredictions } from "../../../app/course/prediction-questions";
 import type { Cell, Notebook } from "../../../app/notebook/notebook";
 
 const about = { right: "yes", why: "It is.", formerly: { sure: "yes", gone: null } };

@@ -1,6 +1,6 @@
 /** Which questions come back, and when. */
 import { expect, test } from "vitest";
-import { dueQuestions } from "../../../app/course/review";
+import { dueQuestions } from "../../../app/course/spaced-repetition";
 import { mergeRecords } from "../../../app/work/merge-records";
 import { ProgressRecords } from "../../../app/work/progress-records";
 import { MemoryStore } from "../../../app/work/text-store";

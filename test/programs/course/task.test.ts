@@ -1,6 +1,6 @@
 // The task of an exercise, as the page shows it beside the editor.
 import { describe, expect, it } from "vitest";
-import { taskOf } from "../../../app/course/task";
+import { taskOf } from "../../../app/course/task-comment";
 
 describe("the task of a stub", () => {
   it("is its opening comment without the title and the command", () => {

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import * as distlab from "distlab";
 import type { CodeFile } from "../../../lib/line-coverage/model";
-import { withoutCounters } from "../../../lib/line-coverage/marks";
+import { withoutCounters } from "../../../lib/line-coverage/counter-runtime";
 import { printed, traceback, useKernel } from "./support";
 
 const kernel = useKernel();

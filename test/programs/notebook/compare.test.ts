@@ -1,9 +1,9 @@
 /** Comparing outputs: what is normalised, what is not, and how a difference is told. */
 import { homedir, tmpdir } from "node:os";
 import { describe, expect, test } from "vitest";
-import { compareOutputs, describeDifference } from "../../../app/notebook/compare";
-import type { ComparisonMode } from "../../../app/notebook/compare";
-import { normaliseText, pathCleaner } from "../../../app/notebook/normalise";
+import { compareOutputs, describeDifference } from "../../../app/notebook/compare-outputs";
+import type { ComparisonMode } from "../../../app/notebook/compare-outputs";
+import { normaliseText, pathCleaner } from "../../../app/notebook/normalise-outputs";
 import type { Json } from "../../../app/notebook/json";
 
 const root = "/srv/course";

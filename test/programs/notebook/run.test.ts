@@ -1,8 +1,8 @@
 /** Running a notebook: order, failures, tags, comparison and the executed copy, with a kernel made for the test. */
 import { describe, expect, test } from "vitest";
 import { formatNotebook } from "../../../app/notebook/nbformat";
-import { compareOutputs } from "../../../app/notebook/compare";
-import { pathCleaner } from "../../../app/notebook/normalise";
+import { compareOutputs } from "../../../app/notebook/compare-outputs";
+import { pathCleaner } from "../../../app/notebook/normalise-outputs";
 import { reuseUnchangedOutputs, runNotebook } from "../../../app/notebook/run";
 import type { CellResult, Progress } from "../../../app/notebook/run";
 import { fromText } from "../../../app/notebook/text-form";

@@ -11,7 +11,7 @@ import { controlMime } from "../../../app/notebook/display";
 import { merge } from "../../../app/notebook/merge";
 import type { Cell, Output } from "../../../app/notebook/notebook";
 import { ChapterDocument } from "../../../app/page/state/chapter/document";
-import { RedrawScheduler } from "../../../app/page/state/running/redraw";
+import { RedrawScheduler } from "../../../app/page/state/running/rerun-on-control";
 import type { Json } from "../../../app/notebook/json";
 
 const slider = (value: number, more: Record<string, Json> = {}): Output => ({

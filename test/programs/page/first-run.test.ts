@@ -1,7 +1,7 @@
 /** The run on the first page is a real election, and says what happens in it. */
 import { expect, test } from "vitest";
 import { crash } from "distlab";
-import { simulateDemo, describeRoles } from "../../../app/page/model/first-run";
+import { simulateDemo, describeRoles } from "../../../app/page/model/home-demo";
 
 test("a crash changes nothing before it; then the others wait, vote and have a new leader", () => {
   const [calm, struck] = [simulateDemo([], 1000), simulateDemo([crash("A", { atMs: 200 })], 1000)];

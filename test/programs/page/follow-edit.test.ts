@@ -1,7 +1,7 @@
 /** Which cells may run again without a click. */
 import { expect, test } from "vitest";
 import type { Cell } from "../../../app/notebook/notebook";
-import { mayRunUnasked, type CellStanding } from "../../../app/page/model/follow-edit";
+import { mayRunUnasked, type CellStanding } from "../../../app/page/model/auto-rerun";
 
 const plain: Cell = { id: "a", kind: "code", source: "show(run);", metadata: {}, outputs: [], executionCount: 1 };
 const unrun: CellStanding = { isOwn: false, isCovered: false, lastRunMs: undefined };

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { readNotebook } from "../../../app/notebook/notebook";
 import { fromText } from "../../../app/notebook/text-form";
-import { helpersOf } from "../../../app/page/model/helpers";
+import { helpersOf } from "../../../app/page/model/find-helper-code";
 
 const { cells } = readNotebook(
   fromText(`---

@@ -1,6 +1,6 @@
 /** What a chapter holds back until its reader has predicted it. */
 import { describe, expect, test } from "vitest";
-import { findHiddenCells } from "../../../app/page/model/hidden-cells";
+import { findHiddenCells } from "../../../app/page/model/hidden-until-predicted";
 import type { Cell } from "../../../app/notebook/notebook";
 import { predictionSolutionOf, currentChoiceText, isRetiredChoice } from "../../../app/notebook/prediction";
 

@@ -1,7 +1,7 @@
 /** Links that carry a cell's code: short, of harmless letters, and readable for ever. */
 import { deflateRawSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { encodeLink, decodeLink } from "../../../app/page/model/link";
+import { encodeLink, decodeLink } from "../../../app/page/model/share-link";
 import { parseLinkAddress } from "../../../app/page/model/link-address";
 
 const original = Array.from({ length: 30 }, (_, at) => `const line${at} = simulate({ seed: ${at} });`).join("\n");

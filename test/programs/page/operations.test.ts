@@ -11,7 +11,7 @@ import {
   remove,
   setSource,
   splitAt,
-} from "../../../app/page/model/operations";
+} from "../../../app/page/model/cell-operations";
 import { ChapterDocument } from "../../../app/page/state/chapter/document";
 
 const cell = (id: string, source = id): Cell => ({

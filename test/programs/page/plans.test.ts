@@ -10,10 +10,10 @@ import {
   minutesLate,
   partAfter,
   partAt,
-} from "../../../app/page/model/lesson";
-import { plansPaths, withCurrentPlans } from "../../../app/author/plans";
-import { CourseReader } from "../../../app/course/course-reader";
-import { mainPathOf } from "../../../app/notebook/deeper";
+} from "../../../app/page/model/lesson-plans";
+import { plansPaths, withCurrentPlans } from "../../../app/author/update-lesson-plans";
+import { CourseReader } from "../../../app/course/read-contents";
+import { mainPathOf } from "../../../app/notebook/going-deeper-sections";
 import { readNotebook } from "../../../app/notebook/notebook";
 import { presentationStepsOf, type PresentationStep } from "../../../app/page/model/presentation-steps";
 import { exerciseIds } from "../../../lib/grade/loader";

@@ -2,10 +2,10 @@
 import { describe, expect, test } from "vitest";
 import { whatIfQuestion } from "../../../app/page/player/changed-run-text";
 import { generateChangedCell } from "../../../app/page/player/generate-cell";
-import { interventionFor, menuTitleOf, menuLabelsOf } from "../../../app/page/player/choices";
-import { foldRepetitions } from "../../../app/page/player/folding";
+import { interventionFor, menuTitleOf, menuLabelsOf } from "../../../app/page/player/context-menu-entries";
+import { foldRepetitions } from "../../../app/page/player/fold-repeated-rounds";
 import { fitModelToWidth } from "../../../app/page/player/fit";
-import { parseAnswerMoves } from "../../../app/page/player/answer-moves";
+import { parseAnswerMoves } from "../../../app/page/player/moves-in-source";
 import { labelBoxOf, hitTest } from "../../../app/page/player/hit-testing";
 import { overlaps } from "../../../lib/draw/space/labels";
 import { playerModel } from "../../../lib/draw/player";

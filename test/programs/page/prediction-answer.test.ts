@@ -4,7 +4,7 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import type * as distlab from "distlab";
 import { expect, test } from "vitest";
-import { taskOf } from "../../../app/course/task";
+import { taskOf } from "../../../app/course/task-comment";
 import { parsePredictionAnswer, taskForButtons, withPredictionField } from "../../../app/page/model/prediction-answer";
 
 const root = join(import.meta.dirname, "../../..");

@@ -1,6 +1,6 @@
 /** The queue of runs: what is added, what an error stops, and what the reader is shown of it. */
 import { expect, test } from "vitest";
-import { batchOf, emptyQueue, emptyPreamble, reduceQueue, type QueueEvent } from "../../../app/page/model/queue";
+import { batchOf, emptyQueue, emptyPreamble, reduceQueue, type QueueEvent } from "../../../app/page/model/run-queue";
 
 /** Capital letters are cells that the reader asks for, small ones those that a control redraws. */
 const add = (cells: string, beforehand = emptyPreamble): QueueEvent => ({

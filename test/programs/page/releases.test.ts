@@ -2,14 +2,14 @@
 import { readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { codeVersionOf, followAnchor } from "../../../app/course/released-chapters";
+import { codeVersionOf, followAnchor } from "../../../app/course/earlier-chapter-versions";
 import { readNotebook, type Notebook } from "../../../app/notebook/notebook";
 import { takeNotebookNotice } from "../../../app/notebook/notice";
 import { controlAt } from "../../../app/page/model/control";
-import { encodeLink } from "../../../app/page/model/link";
+import { encodeLink } from "../../../app/page/model/share-link";
 import { parseLinkAddress } from "../../../app/page/model/link-address";
-import { updateCell } from "../../../app/page/model/operations";
-import { cellAtAnchor, releasedVersionsOf } from "../../../app/page/model/releases";
+import { updateCell } from "../../../app/page/model/cell-operations";
+import { cellAtAnchor, releasedVersionsOf } from "../../../app/page/model/earlier-versions";
 import { resolveSharedLink } from "../../../app/page/model/resolve-link";
 import { buildLinkPayload } from "../../../app/page/model/shared-cells";
 import { keptPrograms } from "../../formats/programs/read";

@@ -1,7 +1,7 @@
 /** Going back to the course's text: a cell, a section, or all of it. */
 import { expect, test } from "vitest";
 import type { Cell, Notebook } from "../../../app/notebook/notebook";
-import { withOriginalRestored, type RestoreExtent } from "../../../app/page/model/restore";
+import { withOriginalRestored, type RestoreExtent } from "../../../app/page/model/restore-original";
 
 const code = (id: string, source = id): Cell => ({
   id,

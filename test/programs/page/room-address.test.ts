@@ -1,6 +1,6 @@
 /** The address in the QR code of a presentation. */
 import { expect, test } from "vitest";
-import { roomAddress } from "../../../app/page/model/room-address";
+import { roomAddress } from "../../../app/page/model/classroom-url";
 
 test.each([
   ["example.org/ds", "https://example.org/ds/a.html#b"],

@@ -2,10 +2,10 @@
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { buildSearchIndex, searchEntriesIn } from "../../../app/course/search-index";
-import { CourseReader } from "../../../app/course/course-reader";
+import { CourseReader } from "../../../app/course/read-contents";
 import type { Cell } from "../../../app/notebook/notebook";
 import { formatSearchNote, search, snippetOf } from "../../../app/page/model/search";
-import type { SearchIndexEntry } from "../../../app/course/contract";
+import type { SearchIndexEntry } from "../../../app/course/api-types";
 
 const entry = (kind: SearchIndexEntry["kind"], name: string, detail = ""): SearchIndexEntry => ({
   kind,

@@ -1,7 +1,7 @@
 /** A link holds every cell that makes its receiver's result the sender's, and no other. */
 import { expect, test } from "vitest";
 import type { Notebook } from "../../../app/notebook/notebook";
-import { encodeLink, decodeLink } from "../../../app/page/model/link";
+import { encodeLink, decodeLink } from "../../../app/page/model/share-link";
 import { parseLinkAddress } from "../../../app/page/model/link-address";
 import { codeCellsOf } from "../../../app/page/model/cell-code";
 import {

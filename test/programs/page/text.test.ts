@@ -1,7 +1,7 @@
 /** Terminal text, errors, exercises, outlines and predictions: the small readers of text. */
 import { describe, expect, test } from "vitest";
 import { parseAnsi, applyControlCharacters, stripAnsi } from "../../../app/notebook/ansi";
-import { errorMarksOf, reasonOf, type ErrorValue } from "../../../app/page/model/errors";
+import { errorMarksOf, reasonOf, type ErrorValue } from "../../../app/page/model/error-lines";
 import { exerciseOf } from "../../../app/notebook/exercise";
 import type { Cell } from "../../../app/notebook/notebook";
 import { fileNameFor, outline, slug } from "../../../app/notebook/outline";

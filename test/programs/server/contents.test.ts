@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
 import { formatNotebook, parseNotebook } from "../../../app/notebook/nbformat";
 import { digest, withPathLock, removeTemporaryFiles, writeAtomically } from "../../../app/work/disk/files";
-import type { ContentsConflict } from "../../../app/course/contract";
+import type { ContentsConflict } from "../../../app/course/api-types";
 import type { CourseServer } from "../../../app/server/main";
 import { ask, chapter, makeCourse, serve } from "./sample-course";
 import type { Course } from "./sample-course";

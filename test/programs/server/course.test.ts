@@ -1,7 +1,7 @@
 // The course's own routes: the map, progress, predictions and exercise files.
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { CourseReader } from "../../../app/course/course-reader";
+import { CourseReader } from "../../../app/course/read-contents";
 import { formatNotebook } from "../../../app/notebook/nbformat";
 import type {
   CourseMap,
@@ -10,7 +10,7 @@ import type {
   ExerciseReset,
   Prediction,
   Progress,
-} from "../../../app/course/contract";
+} from "../../../app/course/api-types";
 import type { CourseServer } from "../../../app/server/main";
 import { ask, chapter, makeCourse, serve, stub } from "./sample-course";
 import type { Answer, Course } from "./sample-course";

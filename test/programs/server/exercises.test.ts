@@ -15,7 +15,7 @@ import type {
   AnswerBackup,
   ReferenceSolution,
   AnswerTypeError,
-} from "../../../app/course/contract";
+} from "../../../app/course/api-types";
 import type { CourseServer, StartServerOptions } from "../../../app/server/main";
 import { ask, makeCourse, secret, serve, stub } from "./sample-course";
 import type { Course } from "./sample-course";

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseHTML } from "linkedom";
 import { expect, onTestFinished, test } from "vitest";
-import { writeFailurePages } from "../../../app/site/failure-pages";
+import { writeFailurePages } from "../../../app/site/famous-failure-pages";
 import { previewSvg } from "../../../app/site/link-preview";
 import { withChapterList } from "../../../app/site/pages";
 

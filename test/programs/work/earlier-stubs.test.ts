@@ -1,6 +1,6 @@
 /** A stub that a later release has reworded is still no answer. */
 import { expect, test } from "vitest";
-import { isUntouched } from "../../../app/course/released-stubs";
+import { isUntouched } from "../../../app/course/unedited-stubs";
 import { Answers } from "../../../app/work/answers";
 import { places, stub } from "./stores";
 

@@ -5,7 +5,7 @@ import released from "../../../app/course/released-tasks.json";
 import { readAttempts } from "../../../app/work/attempts";
 import { mergeRecords } from "../../../app/work/merge-records";
 import { ProgressRecords } from "../../../app/work/progress-records";
-import { WorkRecord } from "../../../app/work/record";
+import { WorkRecord } from "../../../app/work/json-file";
 import { attemptsPath, predictionsPath } from "../../../app/work/record-paths";
 import { MemoryStore } from "../../../app/work/text-store";
 

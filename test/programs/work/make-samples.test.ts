@@ -10,15 +10,15 @@ import { afterAll, expect, test, vi } from "vitest";
 import { readNotebook } from "../../../app/notebook/notebook";
 import { withNotebookNotice } from "../../../app/notebook/notice";
 import { controlAt, withControlValue, type Choice } from "../../../app/page/model/control";
-import { checksumOf, encodeLink } from "../../../app/page/model/link";
-import { updateCell } from "../../../app/page/model/operations";
+import { checksumOf, encodeLink } from "../../../app/page/model/share-link";
+import { updateCell } from "../../../app/page/model/cell-operations";
 import { buildLinkPayload, selfContainedCells } from "../../../app/page/model/shared-cells";
 import { ChapterCopies } from "../../../app/work/disk/chapter-copies";
 import { DiskStore } from "../../../app/work/disk/disk-store";
 import { writeSource } from "../../../app/work/disk/update/source";
 import { serialiseNotebook } from "../../../app/work/merge-chapter";
 import type { Store } from "../../../app/work/store";
-import { complaints } from "../../../lib/problems/incidents/complaints";
+import { complaints } from "../../../lib/problems/incidents/incident-kinds";
 import { kinds } from "../../../lib/problems/kinds";
 import { fragmentOf } from "../../../lib/problems/link";
 import { kindOf, mark, roundOf } from "../../../lib/problems/problem";
@@ -110,12 +110,12 @@ test("a site's saved file, and its reading position and route in localStorage", 
   const reader = await newReader();
   await work(reader.store);
   await reader.saveNotebook(path, notebookWith("1 + 1 // mine"), undefined);
-  (await load("../../../app/page/state/course/evening")).goToStep(2, 1);
+  (await load("../../../app/page/state/course/evening-tour-progress")).goToStep(2, 1);
   (await load("../../../app/page/state/navigation/reading-position")).saveReadingPosition(chapter, {
     cell: "second",
     below: -45,
   });
-  (await load("../../../app/page/state/course/failures")).recordPrevented("a-failure");
+  (await load("../../../app/page/state/course/prevented-famous-failures")).recordPrevented("a-failure");
   const text: string = await (await reader.createWorkFile()).text();
   vi.unstubAllGlobals();
   write("distlab-work.json", text);

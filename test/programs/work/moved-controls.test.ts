@@ -4,7 +4,7 @@ import { controlMime } from "../../../app/notebook/display";
 import { fingerprintOf } from "../../../app/notebook/fingerprint";
 import { controlsIn } from "../../../app/page/model/control";
 import { mergeChapterUpdate } from "../../../app/work/merge-chapter";
-import { parseMergeSide } from "../../../app/work/update-copy";
+import { parseMergeSide } from "../../../app/work/update-chapter-copy";
 
 const nap = { control: "slider", label: "Nap", initial: 940, value: 940, min: 0, max: 1000 };
 

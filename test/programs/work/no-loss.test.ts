@@ -3,15 +3,15 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import type { ExerciseResult } from "../../../app/course/contract";
+import type { ExerciseResult } from "../../../app/course/api-types";
 import { backUpText, readBackups } from "../../../app/work/backups";
 import { DiskStore } from "../../../app/work/disk/disk-store";
 import { importLearnerWork } from "../../../app/work/disk/import-work";
 import { baseOf, isOnlyRun, mergeFile } from "../../../app/work/disk/update/merge-file";
-import { WorkRecord } from "../../../app/work/record";
+import { WorkRecord } from "../../../app/work/json-file";
 import type { Store } from "../../../app/work/store";
 import { MemoryStore } from "../../../app/work/text-store";
-import { parseMergeSide, updateChapterCopy } from "../../../app/work/update-copy";
+import { parseMergeSide, updateChapterCopy } from "../../../app/work/update-chapter-copy";
 import { course, id, path, workIn } from "./stores";
 
 const day = (number: number): string => `2020-01-0${number}T10:00:00.000Z`;

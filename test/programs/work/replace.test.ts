@@ -5,8 +5,8 @@ import { dirname, join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
 import { ChapterCopies } from "../../../app/work/disk/chapter-copies";
 import { DiskStore } from "../../../app/work/disk/disk-store";
-import { writeGeneratedFiles } from "../../../app/work/disk/generated-files";
-import { replaceFile } from "../../../app/work/disk/replace";
+import { writeGeneratedFiles } from "../../../app/work/disk/editable-generated-files";
+import { replaceFile } from "../../../app/work/disk/safe-overwrite";
 import { id, path as answer, workIn } from "./stores";
 
 let top: string;

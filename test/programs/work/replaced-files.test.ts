@@ -14,13 +14,13 @@ import { openLearnersWork } from "../../../app/work/disk/grader";
 import { replaceHandoutFiles } from "../../../app/work/disk/handout-files";
 import { importLearnerWork } from "../../../app/work/disk/import-work";
 import { backUpAndReadOriginal } from "../../../app/work/disk/original-chapter";
-import { replaceFile } from "../../../app/work/disk/replace";
+import { replaceFile } from "../../../app/work/disk/safe-overwrite";
 import { updateCourse } from "../../../app/work/disk/unfinished-update";
 import { unpackWork } from "../../../app/work/disk/unpack-work";
 import { applyChanges } from "../../../app/work/disk/update/apply";
-import { compareWithSource, restoreFiles } from "../../../app/work/disk/update/compare";
+import { compareWithSource, restoreFiles } from "../../../app/work/disk/update/remaining-differences";
 import { baseOf } from "../../../app/work/disk/update/merge-file";
-import { unmergeable } from "../../../app/work/disk/update/partners";
+import { unmergeable } from "../../../app/work/disk/update/protect-partner-work";
 import { commandLine, FakeKernel } from "../cli/fakes";
 import { git, write as writeAt } from "./term/teacher";
 

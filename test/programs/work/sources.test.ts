@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
-import { describeOlderMerges } from "../../../app/work/disk/update/older-merges";
+import { describeOlderMerges } from "../../../app/work/disk/update/broken-legacy-merges";
 import { commandLine } from "../cli/fakes";
 import { disableGitMaintenance } from "./git-maintenance";
 import { git, write } from "./term/teacher";

@@ -3,11 +3,11 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished, vi } from "vitest";
-import type { ExerciseResult } from "../../../app/course/contract";
+import type { ExerciseResult } from "../../../app/course/api-types";
 import { Answers } from "../../../app/work/answers";
 import { Attempts } from "../../../app/work/attempts";
 import { DiskStore } from "../../../app/work/disk/disk-store";
-import type { SaveErrorHandler } from "../../../app/work/record";
+import type { SaveErrorHandler } from "../../../app/work/json-file";
 import { ProgressRecords } from "../../../app/work/progress-records";
 import type { Store } from "../../../app/work/store";
 import { keepFiles } from "../site/reader/databases";

@@ -90,8 +90,8 @@ describe("layers above the library", () => {
     ["app/page/main.ts", "../../lib/sim/simulate"],
     ["app/page/main.ts", "node:fs"],
     ["app/server/main.ts", "../../test/fakes"],
-    ["app/course/course-reader.ts", "../work/store"],
-    ["app/server/main.ts", "../page/model/link"],
+    ["app/course/read-contents.ts", "../work/store"],
+    ["app/server/main.ts", "../page/model/share-link"],
     ["app/unknown/main.ts", "../course/map"],
   ])("%s may not import %s", (path, specifier) => {
     expect(appLayers(file(path, `import { x } from "${specifier}";`))).toHaveLength(1);

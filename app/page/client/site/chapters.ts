@@ -9,7 +9,7 @@ import {
   type ChapterText,
   type CopyBase,
   type ChapterCopyStorage,
-} from "../../../work/update-copy";
+} from "../../../work/update-chapter-copy";
 import type { TextFile } from "../../../work/text-store";
 import { fingerprintOf } from "../../../notebook/fingerprint";
 import { mergeBasesPath, backUpNotebook } from "./notebook-backups";
@@ -44,7 +44,9 @@ const browserCopies: ChapterCopyStorage = {
     await writeCopies(copies, { [`notebooks/${name}`]: base });
   },
   writeBase,
-  readReleases: async (chapter) => [...(await import("../../model/releases")).releasedVersionsOf(chapter).values()],
+  readReleases: async (chapter) => [
+    ...(await import("../../model/earlier-versions")).releasedVersionsOf(chapter).values(),
+  ],
   async backUp(name) {
     const copy = await (await readersStore()).read(copyPathOf(name));
     return copy === null ? null : backUpNotebook(`notebooks/${name}`, copy);

@@ -3,8 +3,8 @@
  * positions, and the records of which code produced each result.
  */
 import { isJsonFields, type JsonFields } from "../../../work/json-fields";
-import type { Progress } from "../../../course/contract";
-import { exportEveningProgress, importEveningProgress } from "../../state/course/evening";
+import type { Progress } from "../../../course/api-types";
+import { exportEveningProgress, importEveningProgress } from "../../state/course/evening-tour-progress";
 import { saveReadingPosition } from "../../state/navigation/reading-position";
 import { provenanceKeysOf } from "../../state/running/provenance";
 

@@ -1,12 +1,12 @@
 /** Backups of replaced notebooks. Each becomes one of the reader's own notebooks, which the home page lists. */
-import type { ChapterBackup } from "../../../work/update-copy";
+import type { ChapterBackup } from "../../../work/update-chapter-copy";
 import { computeCellDigests, changedCellsSince, type ChapterDigests } from "../../../work/chapter-digests";
 import { isJsonFields, type JsonFields } from "../../../work/json-fields";
 import type { Notebook as SavedNotebook } from "../../../notebook/nbformat";
 import { fingerprintOf } from "../../../notebook/fingerprint";
 import { formatDateTime } from "../../model/dates";
 import { readNotebook, uniqueCellId, type Notebook } from "../../../notebook/notebook";
-import { titleFromId } from "../title";
+import { titleFromId } from "../notebook-title";
 import { backUpText } from "../../../work/backups";
 import type { TextFile } from "../../../work/text-store";
 import { readersStore, readFields, siteText } from "./site";

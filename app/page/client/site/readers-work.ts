@@ -1,17 +1,17 @@
 /** A static site's backend: implements the API for progress, answers and notebooks over browser storage. */
-import { questionsIn, settledPredictions, withAnswersOf } from "../../../course/questions";
+import { questionsIn, settledPredictions, withAnswersOf } from "../../../course/prediction-questions";
 import type {
   CheckRequest,
   CourseMap,
   ExerciseResult,
   ChapterHydrationData,
   AnswerTypeError,
-} from "../../../course/contract";
+} from "../../../course/api-types";
 import type { SiteCourse, SiteExercise } from "../../../site/formats";
 import { Answers, exercisePath } from "../../../work/answers";
 import { Attempts, type ExerciseChecker } from "../../../work/attempts";
 import { courseMapWithProgress } from "../../../work/course-map";
-import type { NotebookModel, ReadersWork } from "../../../work/readers-work";
+import type { NotebookModel, ReadersWork } from "../../../work/work-api";
 import { backUpText } from "../../../work/backups";
 import { ProgressRecords } from "../../../work/progress-records";
 import { NotFoundError, type StoredFile } from "../../../work/store";

@@ -9,7 +9,7 @@ import {
   type SiteSearchIndex,
   type SiteManifest,
 } from "../../../site/formats";
-import { startIsolatedWorker } from "../frame-worker";
+import { startIsolatedWorker } from "../sandboxed-worker";
 import type { KernelFiles } from "../worker";
 import { parseJsonFields, type JsonFields } from "../../../work/json-fields";
 import { migrateLegacyBackups } from "../../../work/legacy-backups";

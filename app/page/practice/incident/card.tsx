@@ -1,23 +1,23 @@
 /** The card of an incident: the reader diagnoses, acts, and only then learns whether the diagnosis was right. */
 import type { JSX } from "preact";
 import { useEffect, useId, useState } from "preact/hooks";
-import { complaintOf } from "../../../../lib/problems/incidents/complaints";
+import { complaintOf } from "../../../../lib/problems/incidents/incident-kinds";
 import { debriefTitles, planText, verdictWords } from "../../../../lib/problems/incidents/debrief";
 import type { CaseFile, Outcome, Plan } from "../../../../lib/problems/incidents/incident";
 import { fragmentOf } from "../../../../lib/problems/link";
 import { mark } from "../../../../lib/problems/problem";
 import { announce } from "../../announcer";
-import { reasonOf } from "../../model/errors";
+import { reasonOf } from "../../model/error-lines";
 import { HandCounts, leadingChoice } from "../../output/show-of-hands";
 import { presenting } from "../../state/navigation/presenting";
 import { Button, Footer, onKey, saveAnswer, type CardProperties, type Status } from "../card-parts";
 import { Tick } from "../choices";
-import { Frame } from "../frame";
+import { Frame } from "../card-frame";
 import { Debrief } from "./debrief";
 import { Evidence } from "./evidence";
 import style from "./incident.css" with { type: "text" };
-import { isSameProblem, keepOpenCase, openCaseAt, type OpenCase } from "./open-case";
-import { loadCase, loadOutcome } from "./simulator";
+import { isSameProblem, keepOpenCase, openCaseAt, type OpenCase } from "./saved-case";
+import { loadCase, loadOutcome } from "./simulator-client";
 
 interface QuestionProperties extends Status {
   /** 0 for the diagnosis, and then the number of the action. */

@@ -1,7 +1,7 @@
 /** An incident's debrief: how and why the reader's plan ended, the deciding evidence, and after a fix the lesson. */
 import type { JSX } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { complaintOf, type CaseNumber } from "../../../../lib/problems/incidents/complaints";
+import { complaintOf, type CaseNumber } from "../../../../lib/problems/incidents/incident-kinds";
 import {
   debriefTitles,
   impactPanels,
@@ -14,11 +14,11 @@ import {
 import type { CaseFile, Outcome } from "../../../../lib/problems/incidents/incident";
 import type { Problem } from "../../../../lib/problems/problem";
 import { chapterNumberOf } from "../../client/course";
-import { reasonOf } from "../../model/errors";
+import { reasonOf } from "../../model/error-lines";
 import { chapterOf } from "../../state/course/course";
 import { addressOf } from "../../state/navigation/address";
 import { Evidence } from "./evidence";
-import { useOutcomes } from "./simulator";
+import { useOutcomes } from "./simulator-client";
 
 interface Properties {
   readonly problem: Problem;

@@ -2,7 +2,7 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { evidenceHtml } from "../../../../lib/problems/incidents/evidence";
-import { momentSvg, momentText, secondAt, valuesAt } from "../../../../lib/problems/incidents/graph";
+import { momentSvg, momentText, secondAt, valuesAt } from "../../../../lib/problems/incidents/dashboard-chart";
 import type { Mark, Panel } from "../../../../lib/problems/incidents/incident";
 
 /** Pointing at a graph marks that second in all of them. For the keyboard, a hidden slider does the same. */

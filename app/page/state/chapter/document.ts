@@ -7,7 +7,7 @@ import { emptyHistory, redo, pushSnapshot, undo, type UndoHistory } from "../../
 import { controlsAsOutputs } from "../../model/control";
 import type { Cell, CellKind, Notebook } from "../../../notebook/notebook";
 import { emptyCell } from "../../../notebook/notebook";
-import * as operations from "../../model/operations";
+import * as operations from "../../model/cell-operations";
 import type { JsonObject } from "../../../notebook/json";
 
 /** As in Jupyter: keys are shortcuts for cell operations ("command"), or type into the cell ("edit"). */

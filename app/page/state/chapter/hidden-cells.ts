@@ -4,11 +4,11 @@
  * The same goes for the cells of a folded *Going deeper* section.
  */
 import { computed, effect, type ReadonlySignal } from "@preact/signals";
-import { deeperSectionsOf, type DeeperSection } from "../../../notebook/deeper";
+import { deeperSectionsOf, type DeeperSection } from "../../../notebook/going-deeper-sections";
 import type { Cell } from "../../../notebook/notebook";
 import { questionOf } from "../../../notebook/prediction";
 import { announce } from "../../announcer";
-import { findHiddenCells } from "../../model/hidden-cells";
+import { findHiddenCells } from "../../model/hidden-until-predicted";
 import type { ChapterDocument, Mode } from "./document";
 import { awaitsPrediction, skipQuestion, pausesPresentation } from "../course/predictions";
 

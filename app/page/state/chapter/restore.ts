@@ -2,11 +2,11 @@
 import { signal } from "@preact/signals";
 import { announce } from "../../announcer";
 import * as course from "../../client/course";
-import { reasonOf } from "../../model/errors";
+import { reasonOf } from "../../model/error-lines";
 import { merge } from "../../../notebook/merge";
 import { readNotebook, type Notebook } from "../../../notebook/notebook";
-import { remove } from "../../model/operations";
-import { withOriginalRestored, type RestoreExtent } from "../../model/restore";
+import { remove } from "../../model/cell-operations";
+import { withOriginalRestored, type RestoreExtent } from "../../model/restore-original";
 import type { ChapterContext } from "./chapter-context";
 
 const noticeDurationMs = 20_000;

@@ -1,10 +1,10 @@
 /** An exercise's file and grading while its chapter is open. Its cell, the toolbar and the lab view share them. */
 import { signal } from "@preact/signals";
-import { setOutputs } from "../../model/operations";
+import { setOutputs } from "../../model/cell-operations";
 import type { OpenChapter } from "../chapter/chapter";
 import { OpenExercise } from "./exercise";
 import { ExerciseGrading } from "./grading";
-import { beforeLeaving } from "../navigation/leave";
+import { beforeLeaving } from "../navigation/save-before-leaving";
 
 /** The sessions of the open chapter's exercises. */
 export const openSessions = signal<readonly ExerciseSession[]>([]);

@@ -7,7 +7,7 @@ import * as course from "../../client/course";
 import { NotFoundError } from "../../../work/store";
 import { RequestError } from "../../client/request-error";
 import { readDraft, type Draft } from "../../model/answer-draft";
-import { reasonOf } from "../../model/errors";
+import { reasonOf } from "../../model/error-lines";
 import { namespacedKey } from "../storage/namespaced-key";
 import { SyncedFile, type SaveState } from "../saving/synced-file";
 

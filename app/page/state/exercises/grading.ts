@@ -1,10 +1,10 @@
 /** The grading state of an open exercise: points, result, hints, solution and type errors. */
 import { signal, type Signal } from "@preact/signals";
-import { predictionVerdict } from "../../../../lib/grade/feedback/report-choices";
+import { predictionVerdict } from "../../../../lib/grade/feedback/select-report-parts";
 import { scoreSummary } from "../../../../lib/grade/stages";
 import { announce } from "../../announcer";
 import * as course from "../../client/course";
-import { reasonOf, type ErrorMark } from "../../model/errors";
+import { reasonOf, type ErrorMark } from "../../model/error-lines";
 import { recordBestScore } from "../course/course";
 
 export type GradingPhase =

@@ -2,7 +2,7 @@
  * Hydration data: the state that a chapter was prerendered with (see ../../prerender/main.tsx). It is embedded in the
  * page, so the script need not request it again.
  */
-import type { ChapterHydrationData } from "../../../course/contract";
+import type { ChapterHydrationData } from "../../../course/api-types";
 import { gradedExercises, preloadedExerciseStates } from "../exercises/grading";
 import { preloadedExerciseFiles } from "../exercises/exercise";
 import { predictionsMade } from "../course/predictions";

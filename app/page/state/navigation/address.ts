@@ -2,7 +2,7 @@
  * Builds and parses the page's URLs. Each chapter has its own page, and the fragment names a position in it:
  * `14-raft-election.html#section-split-votes`, `#cell-first-vote`, or `#cell-first-vote/term` for the bold words "term"
  * in that cell. `#code-4-first-vote_…` carries code for that cell, and `#run-4-first-vote_…` a run (see
- * ../../model/link.ts). Each famous failure has a page, too: `failure-github.html`. A lab's workbench is at
+ * ../../model/share-link.ts). Each famous failure has a page, too: `failure-github.html`. A lab's workbench is at
  * `24-build-a-store.html#workbench-store`.
  *
  * index.html shows everything else: `#/` the list of chapters, `#evening` the one-evening route, `#summaries` all
@@ -12,7 +12,7 @@
  * `#/14-raft-election/cell:first-vote/term` redirect to the chapter's page, or show the chapter in index.html if the
  * server has no chapter pages.
  */
-import type { SearchIndexEntry } from "../../../course/contract";
+import type { SearchIndexEntry } from "../../../course/api-types";
 import { parseFailurePageName, failurePageName, galleryId, hasPage, isShortAnswer } from "../../../course/notebook-ids";
 import { parseLinkAddress } from "../../model/link-address";
 

@@ -1,7 +1,7 @@
 /** The current route as a signal, and navigation (see address.ts). */
 import { signal } from "@preact/signals";
 import { isThisPage } from "./internal-links";
-import { saveAndNavigate } from "./leave";
+import { saveAndNavigate } from "./save-before-leaving";
 import { parseLinkAddress } from "../../model/link-address";
 import { addressOf, currentHash, redirectUrlFor, parseRoute, type ChapterAnchor, type Route } from "./address";
 import { savePositionInHistory } from "./reading-position";

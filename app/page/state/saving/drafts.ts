@@ -5,7 +5,7 @@
  */
 
 import { randomId } from "../../client/random-id";
-import { setDraftCookie } from "./draft-cookie";
+import { setDraftCookie } from "./drafts-on-other-ports";
 import { namespacedKey } from "../storage/namespaced-key";
 
 const keyPrefix = namespacedKey("draft:");

@@ -1,6 +1,6 @@
 /** Autosaves a chapter's notebook. Concurrent versions are merged cell by cell. */
 import type { ReadonlySignal } from "@preact/signals";
-import * as contents from "../../client/contents";
+import * as contents from "../../client/contents-api";
 import { mergeControlChanges } from "../../model/control";
 import { applyDraft, draftOf, isDraftRedundant, readDraft, type Draft } from "../../model/draft";
 import { merge, withoutOvertakenRuns } from "../../../notebook/merge";

@@ -4,7 +4,7 @@
  * None of these cases loses typed text.
  */
 import { batch, computed, signal, type ReadonlySignal, type Signal } from "@preact/signals";
-import { reasonOf } from "../../model/errors";
+import { reasonOf } from "../../model/error-lines";
 import { DraftStore, type OrphanedDraft } from "./drafts";
 import { namespacedKey } from "../storage/namespaced-key";
 

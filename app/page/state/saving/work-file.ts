@@ -1,10 +1,10 @@
 /** Exports the reader's work on a static site as a file, and tracks whether a new export is due. */
 import { signal } from "@preact/signals";
 import { announce } from "../../announcer";
-import { reasonOf } from "../../model/errors";
+import { reasonOf } from "../../model/error-lines";
 import { download } from "../sharing/download";
 
-const loadWorkModule = () => import("../../client/site/work");
+const loadWorkModule = () => import("../../client/site/export-import-work");
 
 type StorageLifetime = Awaited<ReturnType<Awaited<ReturnType<typeof loadWorkModule>>["storageLifetime"]>>;
 

@@ -2,14 +2,14 @@
  * Copies a link to a cell, a run or a famous failure (an entry of the gallery notebook). Offers a file instead if the
  * course has no public URL. A `WhatIf` holds the reader's changes to a run.
  */
-import { failuresIn } from "../../../course/failures";
+import { failuresIn } from "../../../course/famous-failures";
 import { failurePageName, galleryId } from "../../../course/notebook-ids";
 import { courseText } from "../../client/course";
-import { exportChapterHtml } from "../../client/one-file";
+import { exportChapterHtml } from "../../client/export-html";
 import { isSite } from "../../client/site/site";
 import { runNamesIn } from "../../../notebook/display";
-import { reasonOf } from "../../model/errors";
-import { checksumOf, encodeLink, type LinkPayload, type SharedRun } from "../../model/link";
+import { reasonOf } from "../../model/error-lines";
+import { checksumOf, encodeLink, type LinkPayload, type SharedRun } from "../../model/share-link";
 import { readNotebook, type Notebook, type Output } from "../../../notebook/notebook";
 import { buildLinkPayload, unshareableDependencies } from "../../model/shared-cells";
 import { standaloneChapterId } from "../navigation/address";

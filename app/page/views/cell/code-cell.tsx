@@ -2,14 +2,14 @@
 import { useComputed } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import type { ErrorMark } from "../../model/errors";
+import type { ErrorMark } from "../../model/error-lines";
 import { isIntroducedCode } from "../../model/presentation-steps";
 import { checkCellLabel, exerciseOf } from "../../../notebook/exercise";
 import { otherVersionOf } from "../../../notebook/merge";
 import type { Cell } from "../../../notebook/notebook";
 import { foldLabelOf, isPredictionCell, predictionSolutionOf } from "../../../notebook/prediction";
 import { showsOnlyFigures } from "../../../notebook/display";
-import { spoilerWarning } from "../../../notebook/summary";
+import { spoilerWarning } from "../../../notebook/summary-section";
 import { OutputArea, type OutputContext } from "../../output/output-area";
 import { formatRunDuration, type OpenChapter } from "../../state/chapter/chapter";
 import { isAllCodeShown } from "../../state/settings/folding";

@@ -2,7 +2,7 @@
 import { diffIndices } from "node-diff3";
 import { Fragment, type JSX } from "preact";
 import { useState } from "preact/hooks";
-import { consequencesOf } from "../../../notebook/conflicts";
+import { consequencesOf } from "../../../notebook/conflict-dependents";
 import { otherVersionOf } from "../../../notebook/merge";
 import type { Cell } from "../../../notebook/notebook";
 import type { OpenChapter } from "../../state/chapter/chapter";

@@ -3,9 +3,9 @@ import { typescriptLanguage } from "@codemirror/lang-javascript";
 import { highlightCode } from "@lezer/highlight";
 import { render, type ComponentChild, type JSX } from "preact";
 import { codeHighlightStyle } from "../../editor/theme";
-import { helpersOf, type Helper } from "../../model/helpers";
+import { helpersOf, type Helper } from "../../model/find-helper-code";
 import type { OpenChapter } from "../../state/chapter/chapter";
-import { Sheet } from "../common/sheet";
+import { Sheet } from "../common/read-only-dialog";
 
 const helpersIn = ({ document, hiddenCells }: OpenChapter, id: string): readonly Helper[] =>
   helpersOf(document.cells, id, (other) => hiddenCells.hiddenBy.peek().has(other));

@@ -5,7 +5,7 @@
 import type { JSX } from "preact";
 import { otherVersionOf, withoutConflictMark, withRejectedText } from "../../../notebook/merge";
 import type { Cell } from "../../../notebook/notebook";
-import { updateCell, remove } from "../../model/operations";
+import { updateCell, remove } from "../../model/cell-operations";
 import { conflictLinkLabel, type OpenChapter } from "../../state/chapter/chapter";
 import { lazyComponent } from "../common/lazy-component";
 

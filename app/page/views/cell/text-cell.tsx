@@ -5,7 +5,7 @@ import type { JSX } from "preact";
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import { otherVersionOf } from "../../../notebook/merge";
 import type { Cell } from "../../../notebook/notebook";
-import { setSource } from "../../model/operations";
+import { setSource } from "../../model/cell-operations";
 import type { OpenChapter } from "../../state/chapter/chapter";
 import { CellFrame } from "./cell-frame";
 import { useFocusRequest } from "./use-code-editor";

@@ -5,7 +5,7 @@ import { PreviousPortBanner } from "../common/previous-port-banner";
 import { homeAddress } from "../../state/navigation/address";
 import { Icon } from "../common/icons";
 import { hasUnsavedRecords } from "../../state/saving/unsaved-records";
-import { whileWorking } from "../common/while-working";
+import { whileWorking } from "../common/busy-button";
 
 function Banner({ tone, children }: { tone: "bad" | "warn" | "plain"; children: ComponentChildren }): JSX.Element {
   return <div class={`banner banner-${tone}`}>{children}</div>;

@@ -9,32 +9,32 @@ import { nearestPrerequisites } from "../../model/prerequisites";
 import { OpenChapter, preloaded } from "../../state/chapter/chapter";
 import { chapterOf, chaptersOf, loadCourse, currentCourse } from "../../state/course/course";
 import { isPrerendering } from "../../state/navigation/address";
-import { isOnEveningRoute } from "../../state/course/evening";
+import { isOnEveningRoute } from "../../state/course/evening-tour-progress";
 import { presenting } from "../../state/navigation/presenting";
 import { addressOf, homeAddress } from "../../state/navigation/route";
 import { useScrollToRoute, useSaveScrollPosition } from "./scroll-position";
 import { Banners } from "./banners";
 import { InsertCellButtons } from "../cell/cell-frame";
 import { Deeper } from "./deeper-section";
-import { GalleryCellFooter } from "./gallery";
-import { HiddenCellsPlaceholder } from "../cell/hidden-cells";
+import { GalleryCellFooter } from "./famous-failure-list";
+import { HiddenCellsPlaceholder } from "../cell/prediction-placeholder";
 import { useCommandKeys } from "./command-keys";
 import { lazyComponent } from "../common/lazy-component";
 import { LabWorkbench } from "../exercise/lab";
-import { exercisesHeadingOf, LabOffers } from "./lab-offers";
+import { exercisesHeadingOf, LabOffers } from "./suggested-lab-stages";
 import { RemainingTasks } from "./remaining-tasks";
-import { LinkedCell, useLinkedCode } from "../cell/linked-code";
+import { LinkedCell, useLinkedCode } from "../cell/code-from-link";
 import { CellView } from "../cell/cell-view";
 import { Outline } from "./outline";
 import { loadPresenter, presenterView } from "../presentation/load-presenter";
-import { RelatedAnswers } from "./related-answers";
+import { RelatedAnswers } from "./short-answer-links";
 import { Toolbar } from "./toolbar";
 
-const ReportDialog = lazyComponent(async () => (await import("./report-dialog")).ReportDialog);
+const ReportDialog = lazyComponent(async () => (await import("./bug-report-dialog")).ReportDialog);
 const HelpersDialog = lazyComponent(async () => (await import("../cell/helper-code")).HelpersDialog);
 const ShortcutsDialog = lazyComponent(async () => (await import("./shortcuts-dialog")).ShortcutsDialog);
-const StartOfStep = lazyComponent(async () => (await import("../pages/evening")).StartOfStep);
-const EndOfStep = lazyComponent(async () => (await import("../pages/evening")).EndOfStep);
+const StartOfStep = lazyComponent(async () => (await import("../pages/evening-tour")).StartOfStep);
+const EndOfStep = lazyComponent(async () => (await import("../pages/evening-tour")).EndOfStep);
 
 /** For each step of the guided route "One evening", the id that `cellOf` gives. Undefined for steps in other chapters. */
 function eveningCells({ id, document }: OpenChapter, cellOf: typeof cellAfterStop): readonly (string | undefined)[] {

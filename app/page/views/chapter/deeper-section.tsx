@@ -5,7 +5,7 @@
 import { computed } from "@preact/signals";
 import { useMemo } from "preact/hooks";
 import type { ComponentChildren, JSX } from "preact";
-import type { DeeperSection } from "../../../notebook/deeper";
+import type { DeeperSection } from "../../../notebook/going-deeper-sections";
 import { otherVersionOf } from "../../../notebook/merge";
 import type { Cell } from "../../../notebook/notebook";
 import { plainText } from "../../../notebook/outline";

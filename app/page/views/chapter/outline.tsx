@@ -4,7 +4,13 @@ import type { JSX } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
 import type { OpenChapter } from "../../state/chapter/chapter";
 import { closedSectionAround } from "../../state/navigation/reading-position";
-import { setSidebarSections, sectionInView, SectionLink, sectionsOf, type SectionHeading as Heading } from "./sections";
+import {
+  setSidebarSections,
+  sectionInView,
+  SectionLink,
+  sectionsOf,
+  type SectionHeading as Heading,
+} from "./section-links";
 
 const headingKey = (heading: Heading): string => `${heading.cellId}/${heading.slug}`;
 

@@ -136,7 +136,7 @@ export function goToSection(slug: string): boolean {
 
 /** The cell that has taken the place of a cell or section that the chapter no longer has. */
 const successorOf = async (chapter: OpenChapter, anchor: string): Promise<string | null> =>
-  (await import("../../model/releases")).cellAtAnchor(chapter.id, anchor, chapter.document.notebook.peek());
+  (await import("../../model/earlier-versions")).cellAtAnchor(chapter.id, anchor, chapter.document.notebook.peek());
 
 /** Jumps to where an address of an earlier release leads today. */
 async function goToLegacyAnchor(chapter: OpenChapter, { section, cell }: Route): Promise<void> {

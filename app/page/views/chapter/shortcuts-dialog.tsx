@@ -4,7 +4,7 @@ import { keyBindings, worksInChapter } from "../../keys";
 import { isMac } from "../../mac";
 import type { OpenChapter } from "../../state/chapter/chapter";
 import { isChapterOfCourse } from "../../state/course/course";
-import { Sheet } from "../common/sheet";
+import { Sheet } from "../common/read-only-dialog";
 
 /** Splits a shortcut such as "Mod-k" or "d d" into one label for each key. */
 function keyLabelsOf(keys: string): string[] {

@@ -11,12 +11,12 @@ import { setPresenting } from "../../state/navigation/presenting";
 import { setAutoRerun, isAutoRerunOn } from "../../state/settings/auto-rerun";
 import { standaloneChapterId } from "../../state/navigation/address";
 import { isChapterOfCourse } from "../../state/course/course";
-import { saveChapter } from "../../state/sharing/save-chapter";
+import { saveChapter } from "../../state/sharing/save-as-html";
 import { restoreOriginal } from "../../state/chapter/restore";
 import type { SaveState } from "../../state/saving/synced-file";
 import { formatEstimate } from "../../state/running/run-times";
 import { Icon } from "../common/icons";
-import { isOnEveningRoute } from "../../state/course/evening";
+import { isOnEveningRoute } from "../../state/course/evening-tour-progress";
 import { lazyComponent } from "../common/lazy-component";
 import { loadPresenter } from "../presentation/load-presenter";
 import { Menu } from "../common/menu";
@@ -155,7 +155,7 @@ function ChapterMenu({ chapter }: { chapter: OpenChapter }): JSX.Element {
 }
 
 /** Shown while the reader follows the guided route "One evening". */
-const EveningBadge = lazyComponent(async () => (await import("../pages/evening")).EveningBadge);
+const EveningBadge = lazyComponent(async () => (await import("../pages/evening-tour")).EveningBadge);
 
 export function Toolbar({
   chapter,

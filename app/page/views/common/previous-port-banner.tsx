@@ -4,7 +4,7 @@
  */
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { otherPortsWithDrafts } from "../../state/saving/draft-cookie";
+import { otherPortsWithDrafts } from "../../state/saving/drafts-on-other-ports";
 
 export function PreviousPortBanner(): JSX.Element {
   const [portsWithDrafts, setPortsWithDrafts] = useState(otherPortsWithDrafts);

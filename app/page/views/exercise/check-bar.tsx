@@ -3,7 +3,7 @@ import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
 import { problemRoundsIn } from "../../../course/problem-rounds";
 import { finish } from "../../../course/route";
-import { mainPathOf } from "../../../notebook/deeper";
+import { mainPathOf } from "../../../notebook/going-deeper-sections";
 import { exerciseOf } from "../../../notebook/exercise";
 import { outline } from "../../../notebook/outline";
 import type { OpenChapter } from "../../state/chapter/chapter";

@@ -4,7 +4,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { parsePredictionAnswer, taskForButtons } from "../../model/prediction-answer";
 import type { OpenChapter } from "../../state/chapter/chapter";
-import { isSchedule } from "../../player/answer-moves";
+import { isSchedule } from "../../player/moves-in-source";
 import { ExercisePlaySession, PlayExercise } from "../../player/play-exercise";
 import type { OpenExercise } from "../../state/exercises/exercise";
 import { sessionOf } from "../../state/exercises/exercise-session";

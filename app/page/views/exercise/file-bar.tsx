@@ -3,7 +3,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import * as course from "../../client/course";
 import { formatDateTime } from "../../model/dates";
-import { reasonOf } from "../../model/errors";
+import { reasonOf } from "../../model/error-lines";
 import type { OpenExercise } from "../../state/exercises/exercise";
 import type { SaveState } from "../../state/saving/synced-file";
 import { DiffView } from "../common/diff-view";

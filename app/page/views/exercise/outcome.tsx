@@ -1,9 +1,9 @@
 /** The panel below an exercise's editor: the check's result, the failing run, hints and the solution. */
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { predictionVerdict, openFailures, otherTypeErrors } from "../../../../lib/grade/feedback/report-choices";
+import { predictionVerdict, openFailures, otherTypeErrors } from "../../../../lib/grade/feedback/select-report-parts";
 import { hasBrokenIt, isStopped, isUnchecked, scoreSummary } from "../../../../lib/grade/stages";
-import { splitOpeningComment } from "../../../course/task";
+import { splitOpeningComment } from "../../../course/task-comment";
 import type { ExerciseResult, ExerciseState, LastCheck } from "../../client/course";
 import { formatDateTime } from "../../model/dates";
 import { InlineMarkdown } from "../../output/inline-markdown";
@@ -15,7 +15,7 @@ import { lazyComponent } from "../common/lazy-component";
 import { Prose } from "../common/prose";
 import type { CellContext, Check } from "./check-failure";
 import { Fold } from "./fold";
-import { whileWorking } from "../common/while-working";
+import { whileWorking } from "../common/busy-button";
 
 const CheckFailure = lazyComponent(async () => (await import("./check-failure")).CheckFailure);
 const HarmStory = lazyComponent(async () => (await import("./check-failure")).HarmStory);

@@ -4,8 +4,8 @@
  */
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { simulateDemo, describeRoles, servers, type DemoMessage } from "../../model/first-run";
-import { colourOf, serverPositions, serverStyle } from "./ring";
+import { simulateDemo, describeRoles, servers, type DemoMessage } from "../../model/home-demo";
+import { colourOf, serverPositions, serverStyle } from "./demo-server-ring";
 
 /** How many times slower than real time the demo plays. */
 const slowdownFactor = 12;

@@ -2,13 +2,13 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { chapterNumberOf, settledPredictions, type SettledPrediction } from "../../client/course";
-import { reasonOf } from "../../model/errors";
+import { reasonOf } from "../../model/error-lines";
 import { InlineMarkdown } from "../../output/inline-markdown";
 import { chapterOf } from "../../state/course/course";
 import { addressOf } from "../../state/navigation/route";
 import { LoadErrorBanner } from "../chapter/banners";
 import { Icon } from "../common/icons";
-import { CalibrationSection } from "./calibration";
+import { CalibrationSection } from "./confidence-calibration";
 import style from "./predictions.css" with { type: "text" };
 
 /** The answered predictions with their correct answers, or an error message; null while loading. */

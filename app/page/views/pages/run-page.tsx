@@ -4,27 +4,27 @@
  */
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import type { FamousFailure } from "../../../course/failures";
+import type { FamousFailure } from "../../../course/famous-failures";
 import { galleryId, isNumberedChapter, isShortAnswer, onCallId } from "../../../course/notebook-ids";
 import { slug } from "../../../notebook/outline";
 import { chapterNumberOf } from "../../client/course";
-import { reasonOf } from "../../model/errors";
+import { reasonOf } from "../../model/error-lines";
 import { parseLinkAddress } from "../../model/link-address";
 import { selfContainedCells } from "../../model/shared-cells";
 import { standaloneChapterId, currentHash, failureAddress } from "../../state/navigation/address";
 import { shareFailureLink } from "../../state/sharing/copy-link";
 import { chapterOf } from "../../state/course/course";
-import { recordPrevented } from "../../state/course/failures";
-import { createOwnNotebook } from "../../state/course/notebooks";
+import { recordPrevented } from "../../state/course/prevented-famous-failures";
+import { createOwnNotebook } from "../../state/course/own-notebooks";
 import { addressOf, navigateTo, homeAddress, route } from "../../state/navigation/route";
 import { openStage, type Stage } from "../../state/sharing/run-page";
 import { Icon } from "../common/icons";
-import { LinkedCodeDiff, LinkedOutputs } from "../cell/linked-code";
+import { LinkedCodeDiff, LinkedOutputs } from "../cell/code-from-link";
 import { Prose } from "../common/prose";
 import { Brand } from "../shell/sidebar";
 import { withClipboard } from "../../state/sharing/clipboard";
 import style from "./stage.css" with { type: "text" };
-import { whileWorking } from "../common/while-working";
+import { whileWorking } from "../common/busy-button";
 
 const Paragraphs = ({ paragraphs }: { paragraphs: readonly string[] }): JSX.Element => (
   <Prose source={paragraphs.join("\n\n")} cellId="stage" folder="notebooks" />

@@ -1,11 +1,11 @@
 /** The summaries of all chapters on one page, to print or to read before an interview. */
 import type { JSX } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
-import type { ChapterSummary } from "../../../course/contract";
+import type { ChapterSummary } from "../../../course/api-types";
 import { showsOnlyFigures } from "../../../notebook/display";
 import { readNotebook, type Cell } from "../../../notebook/notebook";
 import { chapterNumberOf, summaries } from "../../client/course";
-import { reasonOf } from "../../model/errors";
+import { reasonOf } from "../../model/error-lines";
 import { OutputArea } from "../../output/output-area";
 import { EagerRenderContext } from "../../output/use-near-viewport";
 import { addressOf } from "../../state/navigation/address";

@@ -3,13 +3,13 @@ import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { renderSVG } from "uqr";
 import { hasPage } from "../../../course/notebook-ids";
-import { extraTaskIn, isLessonStart } from "../../model/lesson";
+import { extraTaskIn, isLessonStart } from "../../model/lesson-plans";
 import type { PresentationStep } from "../../model/presentation-steps";
-import { roomAddress } from "../../model/room-address";
+import { roomAddress } from "../../model/classroom-url";
 import { publicAddress } from "../../state/sharing/copy-link";
 import { namespacedKey } from "../../state/storage/namespaced-key";
 import { route } from "../../state/navigation/route";
-import { cellIdOf, findBlocks, isShown, problemsIn } from "./blocks";
+import { cellIdOf, findBlocks, isShown, problemsIn } from "./measure-blocks";
 
 /** A longer URL makes the QR code too dense to scan from a seat. */
 const maxAddressLength = 200;

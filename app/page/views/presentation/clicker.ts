@@ -5,8 +5,8 @@
  */
 import { signal } from "@preact/signals";
 import type { OpenChapter } from "../../state/chapter/chapter";
-import { beginsAbove, boxOf, cellIdOf, endsBelow, findBlocks, fits, isAtTop, isShown } from "./blocks";
-import { margin, shrinkToFit, wallHeight } from "./blocks";
+import { beginsAbove, boxOf, cellIdOf, endsBelow, findBlocks, fits, isAtTop, isShown } from "./measure-blocks";
+import { margin, shrinkToFit, wallHeight } from "./measure-blocks";
 import { directionOf } from "./keys";
 
 /** A room hardly notices a shorter move, in pixels. */

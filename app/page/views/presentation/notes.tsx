@@ -1,7 +1,7 @@
 /** The presenter's notes window: a clock, the lesson plan, the steps, and the answers to the questions on screen. */
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { endMinuteOf, lessonFor, minutesLate, partAfter, partAt, type LessonPart } from "../../model/lesson";
+import { endMinuteOf, lessonFor, minutesLate, partAfter, partAt, type LessonPart } from "../../model/lesson-plans";
 import { InlineMarkdown } from "../../output/inline-markdown";
 import { namespacedKey } from "../../state/storage/namespaced-key";
 import { openPresentationChannel, type PresentationState } from "../../state/navigation/presenting";

@@ -16,7 +16,7 @@ import {
 } from "../../state/navigation/presenting";
 import { navigateTo, setSectionInUrl, route } from "../../state/navigation/route";
 import { lazyComponent } from "../common/lazy-component";
-import { boxOf, findBlocks, problemsIn } from "./blocks";
+import { boxOf, findBlocks, problemsIn } from "./measure-blocks";
 import { Clicker } from "./clicker";
 import { directionByKey, directionOf } from "./keys";
 import { ResetControls } from "./reset-controls";
@@ -190,7 +190,7 @@ async function goToLinkedCell(chapter: OpenChapter): Promise<void> {
   const anchor = link.section === null ? `cell-${link.cell}` : `section-${link.section}`;
   const cell =
     outline(notebook).find(({ slug }) => slug === link.section)?.cellId ??
-    (await import("../../model/releases")).cellAtAnchor(chapter.id, anchor, notebook);
+    (await import("../../model/earlier-versions")).cellAtAnchor(chapter.id, anchor, notebook);
   if (cell !== null && route.peek() === link) route.value = { ...link, section: null, cell };
 }
 

@@ -14,9 +14,9 @@ import { Sidebar } from "./sidebar";
 const Notes = lazyComponent(async () => (await import("../presentation/notes")).Notes);
 const Predictions = lazyComponent(async () => (await import("../pages/predictions")).Predictions);
 const Practice = lazyComponent(async () => (await import("../../practice/page")).PracticePage);
-const Questions = lazyComponent(async () => (await import("../pages/questions")).Questions);
+const Questions = lazyComponent(async () => (await import("../pages/question-index")).Questions);
 /** "One evening", a short guided route through the course. */
-const Evening = lazyComponent(async () => (await import("../pages/evening")).Evening);
+const Evening = lazyComponent(async () => (await import("../pages/evening-tour")).Evening);
 const Summaries = lazyComponent(async () => (await import("../pages/summaries")).Summaries);
 /** A standalone page that shows one run, such as that of a shared link. */
 const StagePage = lazyComponent(async () => (await import("../pages/run-page")).StagePage);

@@ -17,7 +17,7 @@ import {
 import { addressOf, homeAddress, predictionsAddress, questionsAddress, route } from "../../state/navigation/route";
 import { ProgressRing } from "../common/icons";
 import { SearchButton } from "./search-button";
-import { SectionList } from "../chapter/sections";
+import { SectionList } from "../chapter/section-links";
 import { ThemeSwitch } from "./theme-switch";
 
 /** The distlab logo, which links to the home page. */

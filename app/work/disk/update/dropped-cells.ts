@@ -9,10 +9,10 @@ import { carriedTitle } from "../../carried-cells";
 import { mergeChapterUpdate, serialiseNotebook } from "../../merge-chapter";
 import { ChapterCopies } from "../chapter-copies";
 import { chapterDigestsOf, isChapterAt, parseChapter } from "../chapter-file";
-import { replaceFile } from "../replace";
+import { replaceFile } from "../safe-overwrite";
 import type { Say } from "./apply";
 import { sideOf } from "./merge-file";
-import { newestBackupsIn } from "./older-merges";
+import { newestBackupsIn } from "./broken-legacy-merges";
 
 /** An updater writes a chapter right after its backup. A later save is the reader's, who may have deleted cells. */
 const maxMergeMs = 10_000;

@@ -4,14 +4,14 @@ import { join } from "node:path";
 import { Checkout } from "../../../course/git";
 import { readIfPresent } from "../files";
 import { isHandoutPath, manifestName, readManifest, writeManifest, type Manifest } from "../handout-files";
-import { versionOf } from "../replace";
+import { versionOf } from "../safe-overwrite";
 import { applyChanges, saveOriginal, type Say, type UpdateResult } from "./apply";
 import { UpdateError } from "./error";
 import { updateFolder } from "./journal";
 import { baseOf, type Base, type Change } from "./merge-file";
-import { filesAt, readFiles } from "./new-files";
+import { filesAt, readFiles } from "./read-commit-files";
 import { describeVersion } from "./source";
-import { rememberedBase } from "./withdrawn";
+import { rememberedBase } from "./removed-file-bases";
 
 export const teachersFolder = (course: string): string => join(course, updateFolder, "teacher");
 

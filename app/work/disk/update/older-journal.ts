@@ -5,7 +5,7 @@
 import { join } from "node:path";
 import { Checkout } from "../../../course/git";
 import { backUpContent, readIfPresent, toUnixLineEndings } from "../files";
-import { replaceFile } from "../replace";
+import { replaceFile } from "../safe-overwrite";
 
 export interface OlderJournal {
   readonly pid: number;

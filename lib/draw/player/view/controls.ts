@@ -1,7 +1,7 @@
 /** The player's toolbar: play, step, scrub and speed, each with an accessible label. */
 import { element } from "../../element";
 import { html, svgElement } from "./dom";
-import { setLive } from "./live";
+import { setLive } from "./aria-live";
 
 /** The toolbar's callbacks. */
 export interface Actions {

@@ -9,7 +9,7 @@ import { Controls } from "./controls";
 import type { Actions } from "./controls";
 import { Diagram } from "./diagram";
 import { html } from "./dom";
-import { speakOnceUsed } from "./live";
+import { speakOnceUsed } from "./aria-live";
 import { Panel } from "./panel";
 import { playerStyle } from "./style";
 

@@ -5,11 +5,11 @@
 import type { Random } from "../../../model/clients";
 import type { Millis } from "../../../protocol";
 import type { ServiceDesign, ServiceHandler } from "../../../service/design";
-import type { ServiceChange } from "../../../service/run/changes";
+import type { ServiceChange } from "../../../service/run/operator-actions";
 import type { ServiceFault, ServiceScene } from "../../../service/scenario";
 import { recordService } from "../../../service/simulate";
 import { createRandom } from "../../../sim/random";
-import type { slowShop } from "../complaints";
+import type { slowShop } from "../incident-kinds";
 
 export type Cause = keyof typeof slowShop.causes;
 export type Step = ServiceChange | (ServiceFault & { readonly atMs: Millis });

@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writ
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { findChapterLeftovers } from "../../../../app/course/leftovers";
+import { findChapterLeftovers } from "../../../../app/course/teacher-leftovers";
 import { changedExercises } from "../../../../app/grade/portable/changed-exercises";
 import { writeHandout } from "../../../../app/grade/portable/handout";
 import { readSubmissions } from "../../../../app/grade/submissions/read";

@@ -9,7 +9,7 @@ import { archiveSource } from "../../../../app/grade/submissions/archive";
 import { readRoster } from "../../../../app/grade/roster/people";
 import { gradebookOf } from "../../../../app/grade/roster/gradebook";
 import type { Gradebook } from "../../../../app/grade/roster/gradebook";
-import { uploadNames, writeForUpload } from "../../../../app/grade/roster/upload";
+import { uploadNames, writeForUpload } from "../../../../app/grade/roster/upload-files";
 import greeter from "../../hostile/greeter.checks";
 import { handedIn, zipOf } from "../submissions/class";
 

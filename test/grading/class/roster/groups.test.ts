@@ -9,9 +9,9 @@ import { writeReports } from "../../../../app/grade/reports/write";
 import { addLearners, allMarks } from "../../../../app/grade/roster/manual-marks";
 import { applyTeacherInputs } from "../../../../app/grade/roster/teacher-inputs";
 import type { TeacherInputs } from "../../../../app/grade/roster/teacher-inputs";
-import { appendUnclearItems, readCorrections, unclearItemsOf } from "../../../../app/grade/roster/corrections";
+import { appendUnclearItems, readCorrections, unclearItemsOf } from "../../../../app/grade/roster/owner-corrections";
 import { readRoster, withGroups } from "../../../../app/grade/roster/people";
-import { writeForUpload } from "../../../../app/grade/roster/upload";
+import { writeForUpload } from "../../../../app/grade/roster/upload-files";
 import { archiveSource } from "../../../../app/grade/submissions/archive";
 import greeter from "../../hostile/greeter.checks";
 

@@ -8,7 +8,7 @@ import { expect, onTestFinished, test } from "vitest";
 import type { Batch } from "../../../../app/grade/batch";
 import { applyTeacherInputs } from "../../../../app/grade/roster/teacher-inputs";
 import type { TeacherInputs } from "../../../../app/grade/roster/teacher-inputs";
-import { readCorrections, unclearItemsOf } from "../../../../app/grade/roster/corrections";
+import { readCorrections, unclearItemsOf } from "../../../../app/grade/roster/owner-corrections";
 import { createOwnerFinder } from "../../../../app/grade/roster/owners";
 import { readRoster } from "../../../../app/grade/roster/people";
 import { readSubmissions } from "../../../../app/grade/submissions/read";

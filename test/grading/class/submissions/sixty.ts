@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { readMutant } from "../../../../app/grade/mutants/read";
-import { assignmentNotebook } from "../../../../app/grade/nbgrader";
+import { assignmentNotebook } from "../../../../app/grade/nbgrader-assignments";
 import { tar } from "../../hostile/tar";
 import { half, notebookOf, right, root, stub, write, zipOf } from "./class";
 import type { Files } from "./class";

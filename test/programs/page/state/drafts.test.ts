@@ -1,6 +1,6 @@
 /** Text that the server has not saved stays in the browser, until a tab has saved it. */
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { setSource } from "../../../../app/page/model/operations";
+import { setSource } from "../../../../app/page/model/cell-operations";
 import { ChapterDocument } from "../../../../app/page/state/chapter/document";
 import { allDrafts, DraftStore } from "../../../../app/page/state/saving/drafts";
 import { Saver } from "../../../../app/page/state/saving/saver";

@@ -3,14 +3,14 @@
  * drawing is replaced by a line that says what it was given.
  */
 // oxlint-disable-next-line import/no-unassigned-import -- it defines the globals that the imports below need
-import "../../../../app/page/prerender/browser";
+import "../../../../app/page/prerender/browser-stubs";
 import { EditorState, type TransactionSpec } from "@codemirror/state";
 import { signal } from "@preact/signals";
 import { h, render } from "preact";
 import { useMemo } from "preact/hooks";
 import { act } from "preact/test-utils";
 import { afterEach, beforeEach, vi } from "vitest";
-import type { CheckRequest } from "../../../../app/course/contract";
+import type { CheckRequest } from "../../../../app/course/api-types";
 import type { Cell } from "../../../../app/notebook/notebook";
 import type { AnswerBackup, AnswerTypeError, ExerciseResult, ExerciseState } from "../../../../app/page/client/course";
 import type { EditorOptions } from "../../../../app/page/editor/editor";
@@ -147,7 +147,7 @@ export let movePlayerTo: (event: number) => void;
 
 vi.mock("../../../../app/page/client/backend", () => ({ readersWork: async () => server }));
 vi.mock("../../../../app/page/announcer", () => ({ announce: (text: string) => announced.push(text) }));
-vi.mock("../../../../app/page/state/navigation/leave", () => ({ beforeLeaving: () => () => {} }));
+vi.mock("../../../../app/page/state/navigation/save-before-leaving", () => ({ beforeLeaving: () => () => {} }));
 vi.mock("../../../../app/page/state/navigation/reading-position", () => ({}));
 vi.mock("../../../../app/page/state/saving/drafts", () => ({
   DraftStore: class {

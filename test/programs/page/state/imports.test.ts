@@ -1,6 +1,6 @@
 /** Which imports of a cell are folded, and how a missing one is added. */
 import { expect, test } from "vitest";
-import { importEditOf } from "../../../../app/page/editor/library-names";
+import { importEditOf } from "../../../../app/page/editor/auto-import";
 import { leadingImportsOf } from "../../../../app/page/model/imports";
 
 test.each([

@@ -41,12 +41,12 @@ vi.mock("../../../../app/page/announcer", () => ({ announce() {} }));
 vi.mock("../../../../app/page/lazy-render", () => ({ suspendIdleWorkDuring() {} }));
 vi.mock("../../../../app/page/client/site/site", () => ({ isSite: false }));
 vi.mock("../../../../app/page/state/storage/namespaced-key", () => ({ namespacedKey: (key: string) => key }));
-vi.mock("../../../../app/page/state/navigation/leave", () => ({ beforeLeaving: () => () => {} }));
+vi.mock("../../../../app/page/state/navigation/save-before-leaving", () => ({ beforeLeaving: () => () => {} }));
 vi.mock("../../../../app/page/state/settings/auto-rerun", () => ({ isAutoRerunOn: { peek: () => false } }));
 vi.mock("../../../../app/page/state/running/tab-crash", () => ({}));
 vi.mock("../../../../app/page/state/course/predictions", () => ({}));
 vi.mock("../../../../app/page/state/course/course", () => ({ isChapterOfCourse: () => false }));
-vi.mock("../../../../app/page/state/running/recover", () => ({}));
+vi.mock("../../../../app/page/state/running/recover-after-reload", () => ({}));
 vi.mock("../../../../app/page/state/chapter/restore", () => ({
   offerUndo: (chapter: OpenChapter, text: string) => chapter.notify(text),
 }));

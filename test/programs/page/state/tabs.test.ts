@@ -6,7 +6,7 @@ import { effect } from "@preact/signals";
 import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
 import { controlAt } from "../../../../app/page/model/control";
-import { setSource } from "../../../../app/page/model/operations";
+import { setSource } from "../../../../app/page/model/cell-operations";
 import { assertProperty } from "./seeds";
 import { awaited, beginAnew, inTurn, numberIn, openTab, settle, shownBy, sourceOf, StubKernel } from "./stubs";
 

@@ -3,7 +3,7 @@ import { EditorState, type TransactionSpec } from "@codemirror/state";
 import { EditorView, type DecorationSet } from "@codemirror/view";
 import { expect, test, vi } from "vitest";
 import { highlightStep, workbenchExtensions } from "../../../../app/page/workbench/editor-extensions";
-import { highlightedStepOf, type HighlightedStep } from "../../../../app/page/workbench/step";
+import { highlightedStepOf, type HighlightedStep } from "../../../../app/page/workbench/run-step-highlight";
 import type { CheckResult } from "../../../../lib/grade/result";
 
 vi.mock("../../../../app/page/mac", () => ({ isMac: false }));

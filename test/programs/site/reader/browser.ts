@@ -34,6 +34,6 @@ export async function newReader() {
   vi.resetModules();
   const { siteWork } = await import("../../../../app/page/client/site/readers-work");
   const { readersStore } = await import("../../../../app/page/client/site/site");
-  const file = await import("../../../../app/page/client/site/work");
+  const file = await import("../../../../app/page/client/site/export-import-work");
   return { ...(await siteWork()), ...file, store: await readersStore() };
 }

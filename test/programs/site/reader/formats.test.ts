@@ -61,7 +61,8 @@ for (const { format, tags } of taggedFormatsFrom(2))
 /** The ids of the current and the finished steps of "One evening", and the reading position in the chapter. */
 async function places() {
   const { eveningTour } = await import("../../../../app/course/evening-tour");
-  const { current, done } = (await import("../../../../app/page/state/course/evening")).eveningProgress.value;
+  const { current, done } = (await import("../../../../app/page/state/course/evening-tour-progress")).eveningProgress
+    .value;
   const { loadReadingPosition } = await import("../../../../app/page/state/navigation/reading-position");
   const steps = [current ?? -1, ...done].map((step) => eveningTour.stops[step]?.id);
   return [steps, loadReadingPosition("05-two-generals", null)?.cell];
@@ -93,6 +94,6 @@ test.each(formatsFrom(7))("the practice and the prevented failures of format %i 
   const kinds = ["05-two-generals/retries", ...(format > 8 ? ["on-call/slow-shop"] : [])];
   const attempts = (await reader.practiceAttempts()).toSorted((a, b) => a.id.localeCompare(b.id));
   expect(attempts).toMatchObject(kinds.map((kind) => ({ id: kind, isRight: true })));
-  const { preventedFailures } = await import("../../../../app/page/state/course/failures");
+  const { preventedFailures } = await import("../../../../app/page/state/course/prevented-famous-failures");
   expect(preventedFailures()).toEqual(["a-failure"]);
 });

@@ -1,6 +1,6 @@
 /** Renders the page's components without a browser, in the prerenderer's document. Import it before any of them. */
 // oxlint-disable-next-line import/no-unassigned-import -- it sets the globals
-import "../../../../../app/page/prerender/browser";
+import "../../../../../app/page/prerender/browser-stubs";
 import { h, render, type FunctionComponent } from "preact";
 import { act } from "preact/test-utils";
 import { afterEach, beforeEach, vi } from "vitest";

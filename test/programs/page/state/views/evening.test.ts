@@ -9,8 +9,8 @@ import {
   importEveningProgress,
   isOnEveningRoute,
   nextEveningStep,
-} from "../../../../../app/page/state/course/evening";
-import { EndOfStep, Evening, StartOfStep } from "../../../../../app/page/views/pages/evening";
+} from "../../../../../app/page/state/course/evening-tour-progress";
+import { EndOfStep, Evening, StartOfStep } from "../../../../../app/page/views/pages/evening-tour";
 
 const { chapterOf, loadDueQuestions, settledPredictions } = vi.hoisted(() => ({
   chapterOf: vi.fn<(id: string) => object>(),

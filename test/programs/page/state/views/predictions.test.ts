@@ -1,7 +1,7 @@
 /** A prediction as a reader answers it and as a room votes on it, and the page that lists the reader's answers. */
 import { all, attributes, click, mount, texts } from "./dom";
 import { beforeEach, describe, expect, test, vi } from "vitest";
-import type { SettledPrediction } from "../../../../../app/course/contract";
+import type { SettledPrediction } from "../../../../../app/course/api-types";
 import { readPrediction, type PredictionSolution } from "../../../../../app/notebook/prediction";
 import { ConfidencePicker } from "../../../../../app/page/output/confidence";
 import { PredictOutput } from "../../../../../app/page/output/predict";

@@ -1,0 +1,204 @@
+/** Finishes one chapter: takes in its edits, runs it, writes what follows from it, and checks it. */
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
+import { contentsOf, contentsPath, isGeneratedContents } from "../course/contents-page";
+import { CourseReader, type ChapterInfo } from "../course/read-contents";
+import { copiesFolder } from "../course/folders";
+import { withComputedFields } from "../notebook/main-path-metadata";
+import { formatNotebook, parseNotebook, type Notebook } from "../notebook/nbformat";
+import { readNotebook } from "../notebook/notebook";
+import type { ChapterCopies } from "../work/disk/chapter-copies";
+import { readDraft, saveDraft } from "./merge-edits";
+import { copyStub, examineExercise, exercisesOf, filesOf, formatFiles, withExercises } from "./exercises";
+import { PassedSteps } from "./step-cache";
+import { plansPaths, withChangedPlans } from "./update-lesson-plans";
+import { relatedTestsOf, testProblems, testsOfExercise } from "./related-tests";
+import { sentencesWithRemovedNumbers } from "./stale-numbers";
+import type { Findings, Workspace } from "./chapter-files";
+
+/** The rules of form and content, which belong to the tests. @returns what is wrong with a notebook and its exercises */
+export type Rules = (root: string, id: string) => Promise<Findings>;
+
+export interface FinishOptions {
+  /** Leaves out the slow steps. */
+  readonly quick?: true;
+  /** Repeats the steps whose inputs have not changed. */
+  readonly all?: true;
+  /** Whether to take the edits that were made in the page. */
+  readonly page?: boolean;
+  /** Waits while the author corrects the sentences that this run has put in doubt. */
+  readonly waitForCorrections?: (doubts: readonly string[]) => Promise<void>;
+}
+
+interface SlowStep {
+  readonly title: string;
+  readonly inputs: unknown;
+  readonly isCommitted: boolean;
+  run(): Promise<Findings>;
+}
+
+/** Runs a copy of the chapter, so that a cell that fails leaves the notebook as it was. */
+async function withNewOutputs(
+  workspace: Workspace,
+  notebook: Notebook,
+  passed: PassedSteps,
+  files: readonly string[],
+): Promise<Notebook> {
+  const programs = ["app/dist/.built", ...files].map((path) => workspace.read(path));
+  const inputsOf = ({ cells }: Notebook): unknown => [
+    programs,
+    formatNotebook({ ...notebook, metadata: {}, cells: cells.filter((cell) => cell.cell_type === "code") }),
+  ];
+  // Such a cell may read a data file, whose changes cannot be seen here.
+  const reachesOutside = readNotebook(notebook).cells.some(
+    ({ kind, source }) => kind === "code" && /\bfrom ["'](?!distlab["'])|\b(?:require|import|fetch)\(|^!/m.test(source),
+  );
+  if (!reachesOutside && !(await passed.isDue("run", inputsOf(notebook)))) return notebook;
+  workspace.say("Running the cells");
+  // In this folder, cells have the same working directory as in notebooks/.
+  const path = `${copiesFolder}/.${workspace.id}.ipynb`;
+  await workspace.write(path, formatNotebook(notebook));
+  const [problem] = workspace.problemsOf("app/bin/distlab.mjs", "run", "--write", path);
+  const result = workspace.read(path)!;
+  await rm(join(workspace.root, path));
+  const edited = workspace.has(workspace.textPath) ? workspace.textPath : workspace.notebookPath;
+  if (problem !== undefined) throw new Error(problem.replaceAll(path, edited).replace(/^✗ /, ""));
+  const executed = withComputedFields(parseNotebook(result));
+  await passed.record("run", inputsOf(executed));
+  return executed;
+}
+
+async function chaptersOf({ root }: Workspace): Promise<readonly ChapterInfo[]> {
+  const chapters = await new CourseReader({ course: root, learner: root }, "overview").chapters();
+  return chapters.filter(({ own }) => !own);
+}
+
+async function updatePlans(workspace: Workspace, before: readonly ChapterInfo[]): Promise<void> {
+  const after = await chaptersOf(workspace);
+  if ([...before, ...after].some(({ fault }) => fault !== null)) return;
+  for (const path of plansPaths.filter(workspace.has)) {
+    const backup = await workspace.replace(path, withChangedPlans(workspace.read(path)!, before, after));
+    if (backup !== null) workspace.say(`Wrote ${path}. The earlier text is in ${backup}`);
+  }
+}
+
+async function updateContents(workspace: Workspace): Promise<void> {
+  const old = workspace.read(contentsPath);
+  if (old !== null && !isGeneratedContents(old)) return;
+  const backup = await workspace.replace(contentsPath, contentsOf(workspace.root));
+  if (backup !== null) workspace.say(`Wrote ${contentsPath}. The earlier text is in ${backup}`);
+}
+
+async function slowStepsOf(
+  workspace: Workspace,
+  notebook: Notebook,
+  committed: Notebook | undefined,
+): Promise<readonly SlowStep[]> {
+  const { areCommitted } = workspace;
+  const ofExercises = exercisesOf(workspace).map(async (id): Promise<SlowStep> => {
+    const files = await filesOf(workspace, id);
+    return {
+      title: `the known answers of ${id}`,
+      inputs: files.map((path) => workspace.read(path)),
+      isCommitted: areCommitted([...files, `test/variants/${id}`, `test/mutants/${id}.md`]),
+      async run() {
+        const found = await examineExercise(workspace, id);
+        // These tests would repeat what has been found.
+        if (found.problems.length + found.warnings.length > 0) return found;
+        return { problems: [], warnings: await testProblems(workspace, testsOfExercise(id)) };
+      },
+    };
+  });
+  const ofTests = relatedTestsOf(workspace).map((tests): SlowStep => {
+    const [now, before] = [notebook, committed].map((one) => one && JSON.stringify(tests.inputsOf(readNotebook(one))));
+    const files = tests.expectations === undefined ? [] : [tests.expectations];
+    return {
+      title: tests.title,
+      inputs: [now, files.map((path) => workspace.read(path))],
+      isCommitted: now === before && areCommitted(files),
+      async run() {
+        const failures = await testProblems(workspace, tests);
+        return tests.isStyle ? { problems: [], warnings: failures } : { problems: failures, warnings: [] };
+      },
+    };
+  });
+  return [...(await Promise.all(ofExercises)), ...ofTests];
+}
+
+/** An earlier version of the notebook, if there is one that can be read. */
+function parseEarlier(text: string | null): Notebook | undefined {
+  try {
+    return parseNotebook(text ?? "");
+  } catch {
+    return undefined;
+  }
+}
+
+export interface Outcome extends Findings {
+  /** Sentences that may be out of date. Only the author can tell. */
+  readonly doubts: readonly string[];
+  /** The titles of the slow steps that are due but did not run. */
+  readonly leftOut: readonly string[];
+}
+
+/** @throws Error if the chapter cannot be read, run or written */
+export async function finishChapter(
+  workspace: Workspace,
+  copies: ChapterCopies,
+  rules: Rules,
+  options: FinishOptions,
+): Promise<Outcome> {
+  const passed = new PassedSteps(workspace, options.all === true);
+  const draft = await readDraft(workspace, copies, options.page);
+  const exercises = exercisesOf(workspace);
+  const files = (await Promise.all(exercises.map((id) => filesOf(workspace, id)))).flat();
+  formatFiles(workspace, files);
+  const prepared = withComputedFields(await withExercises(workspace, draft.notebook));
+  for (const id of exercises) await copyStub(workspace, id);
+  const notebook = await withNewOutputs(
+    workspace,
+    prepared,
+    passed,
+    files.filter((path) => path.startsWith("test/exercises/")),
+  );
+  const chaptersBefore = await chaptersOf(workspace);
+  await saveDraft(workspace, copies, { ...draft, notebook });
+  const checked = new Map([workspace.notebookPath, ...files].map((path) => [path, workspace.read(path)]));
+  await updatePlans(workspace, chaptersBefore);
+  await updateContents(workspace);
+
+  const [committed, stored] = [workspace.committed(workspace.notebookPath), draft.read.notebook].map(parseEarlier);
+  const doubtsSince = (old: Notebook | undefined): readonly string[] =>
+    old ? sentencesWithRemovedNumbers(old, notebook) : [];
+  const newDoubts = doubtsSince(stored);
+  if (newDoubts.length > 0 && options.waitForCorrections !== undefined) {
+    await options.waitForCorrections(newDoubts);
+    return finishChapter(workspace, copies, rules, options);
+  }
+  const doubts = new Set([...doubtsSince(committed), ...newDoubts]);
+  const ofRules = await rules(workspace.root, workspace.id);
+  const problems = [...ofRules.problems];
+  const warnings = [...ofRules.warnings];
+  const skipsSlowSteps = options.quick === true || problems.length > 0;
+  const leftOut: string[] = [];
+  for (const { title, inputs, isCommitted, run } of await slowStepsOf(
+    workspace,
+    parseNotebook(formatNotebook(notebook)),
+    committed,
+  )) {
+    if (!(await passed.isDue(title, inputs, isCommitted))) continue;
+    if (skipsSlowSteps) {
+      leftOut.push(title);
+      continue;
+    }
+    workspace.say(`Testing ${title}`);
+    const found = await run();
+    if (found.problems.length === 0) await passed.record(title, inputs);
+    problems.push(...found.problems);
+    warnings.push(...found.warnings);
+  }
+  const saved = [...checked.keys()].filter((path) => workspace.read(path) !== checked.get(path));
+  if (workspace.hasTextEdits()) saved.push(workspace.textPath);
+  problems.push(...saved.map((path) => `${path} was saved while this command ran. Run the command again.`));
+  return { problems, warnings, doubts: [...doubts], leftOut };
+}

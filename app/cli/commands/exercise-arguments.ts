@@ -1,0 +1,114 @@
+/** Helpers of the exercise commands: resolving ids, seed offsets, colours and `--stage`. */
+import { createHash } from "node:crypto";
+import { InvalidArgumentError, Option } from "commander";
+import { grading } from "distlab";
+import { answerOrStubPath } from "../../work/disk/answers";
+import { readIfPresent } from "../../work/disk/files";
+import { optionalAmong } from "../../course/chapter-headers";
+import { inReadingOrder, meantAmong } from "../../course/reading-order";
+import { isUntouched } from "../../course/unedited-stubs";
+import { courseFoldersOf } from "../context";
+import type { CheckContext, Context } from "../context";
+import { UsageError } from "../errors";
+import { nearest } from "../suggest";
+import type { Writer } from "../terminal";
+import { currentExercise, readStanding } from "./learner-position";
+
+/**
+ * Resolves arguments (exercise ids, exercise names or chapters) to exercise ids. Without arguments, returns the
+ * exercises that the learner has started, or every exercise if `all` is set. An optional exercise is returned
+ * only if an argument names it or a chapter that has no others, or if `withOptional` is set.
+ */
+export async function resolveExerciseIds(
+  context: Context,
+  args: readonly string[],
+  all: boolean,
+  withOptional = false,
+): Promise<readonly string[]> {
+  const allIds = inReadingOrder(grading.exerciseIds(context.root));
+  const leftOut = optionalAmong(context.root, withOptional ? [] : allIds);
+  const usualIds = allIds.filter((id) => !leftOut.has(id));
+  if (args.length > 0) return [...new Set(args.flatMap((arg) => findMatchingIds(arg, usualIds, allIds)))];
+  if (all) return usualIds;
+  const startedFlags = await Promise.all(usualIds.map((id) => isExerciseStarted(context, id)));
+  return usualIds.filter((_, index) => startedFlags[index]);
+}
+
+/** Whether an argument matches a chapter's name or number. The leading zero is optional. */
+export function matchesChapter(arg: string, chapter: string): boolean {
+  const number = /^\d+$/.test(arg) ? arg.padStart(2, "0") : arg;
+  return chapter === arg || chapter.startsWith(`${number}-`);
+}
+
+function findMatchingIds(arg: string, usualIds: readonly string[], allIds: readonly string[]): readonly string[] {
+  const isMatch = (id: string): boolean => {
+    const [chapter = "", name = ""] = id.split("/");
+    return id === arg || name === arg || matchesChapter(arg, chapter);
+  };
+  const matches = (usualIds.some(isMatch) ? usualIds : allIds).filter(isMatch);
+  if (matches.length > 0) return meantAmong(matches);
+  const suggestion =
+    nearest(arg, allIds) ??
+    nearest(
+      arg,
+      allIds.map((id) => id.split("/")[1] ?? ""),
+    );
+  const hint = suggestion === undefined ? "distlab list shows them" : `did you mean ${suggestion}?`;
+  throw new UsageError(`there is no exercise or chapter with exercises "${arg}"; ${hint}`);
+}
+
+/** Resolves an argument to exactly one exercise id, or throws. */
+export async function resolveExerciseId(context: Context, arg: string): Promise<string> {
+  const ids = await resolveExerciseIds(context, [arg], false);
+  if (ids.length === 1) return ids[0]!;
+  throw new UsageError(`"${arg}" means ${ids.join(", ")}: which of them?`);
+}
+
+/** The exercise that the learner is working on. Throws if all are passed. */
+export async function currentExerciseId(context: Context): Promise<string> {
+  const id = currentExercise(await readStanding(context), inReadingOrder(grading.exerciseIds(context.root)));
+  if (id === undefined) throw new UsageError("no exercise is left to do, so name one; distlab list shows them");
+  return id;
+}
+
+/** Whether the learner's file differs from the exercise's starter code. */
+export async function isExerciseStarted(context: CheckContext, id: string): Promise<boolean> {
+  const { stub } = grading.exerciseFiles(context.root, id);
+  const answer = answerOrStubPath(courseFoldersOf(context), id);
+  const [answerBytes, stubBytes] = await Promise.all([answer, stub].map((path) => readIfPresent(path)));
+  return answerBytes ? !isUntouched(id, answerBytes.toString(), stubBytes?.toString()) : false;
+}
+
+/** Hashes the text of `--seed-from` to an offset for all seeds. */
+export function seedOffset(text: string | undefined): number {
+  if (text === undefined) return 0;
+  return createHash("sha256").update(text).digest().readUInt32BE(0) % 1_000_000_000;
+}
+
+/** The terminal styles with which a check's result is printed. */
+export function terminalStyles(out: Writer): grading.Emphasis {
+  return {
+    good: (text) => out.style("green", text),
+    bad: (text) => out.style("red", text),
+    quiet: (text) => out.style("dim", text),
+    strong: (text) => out.style("bold", text),
+  };
+}
+
+/** Creates the `--stage` option, which the commands that check or grade share. */
+export function stageOption(): Option {
+  return new Option("--stage <number>", "of an exercise with stages, count only those up to this one").argParser(
+    (arg) => {
+      if (/^[1-9]\d?$/.test(arg)) return Number(arg);
+      throw new InvalidArgumentError("Allowed is the number of a stage, from 1.");
+    },
+  );
+}
+
+/** The step of a lab that `--step` names. */
+export function resolveStep({ root }: Context, id: string, arg: string): grading.LadderStep {
+  const steps = grading.stepsOf(grading.loadExercise(root, id).stages);
+  const step = steps.find(({ number }) => String(number) === arg);
+  if (step !== undefined) return step;
+  throw new UsageError(`--step is ${arg}; ${id} has ${steps.length === 0 ? "no steps" : `steps 1 to ${steps.length}`}`);
+}

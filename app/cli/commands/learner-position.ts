@@ -1,0 +1,118 @@
+/** Where the learner is on the main path, for `next`, `list` and a bare `hint`. It follows from the saved work. */
+import { chapterCompletionOf, withMainTasks, type ChapterTasks } from "../../course/completion";
+import type { LabOffer, PracticeAttempt, Progress } from "../../course/api-types";
+import { CourseReader, type ChapterInfo, type ExerciseInfo } from "../../course/read-contents";
+import { answerStatusOf } from "../../course/prediction-questions";
+import { isOptionalChapter } from "../../course/reading-order";
+import { routeOf } from "../../course/route";
+import { readAttempts, type AttemptRecords } from "../../work/attempts";
+import { DiskStore } from "../../work/disk/disk-store";
+import { ProgressRecords } from "../../work/progress-records";
+import { courseFoldersOf, type Context } from "../context";
+
+export interface ChapterStanding extends ChapterInfo {
+  readonly exercises: readonly (ExerciseInfo & { readonly best: number })[];
+  readonly predictions: ChapterTasks["predictions"];
+  readonly earlierTasks?: ChapterTasks["earlierTasks"];
+}
+
+/** The course with the learner's results. */
+export interface Standing {
+  readonly chapters: readonly ChapterStanding[];
+  readonly attempts: AttemptRecords;
+  readonly practice: readonly PracticeAttempt[];
+  readonly progress: Progress;
+}
+
+export async function readStanding(context: Context): Promise<Standing> {
+  const store = new DiskStore(courseFoldersOf(context));
+  const records = new ProgressRecords(store);
+  const [infos, attempts, practice, progress, predictions] = await Promise.all([
+    new CourseReader(courseFoldersOf(context), "overview").chapters(),
+    readAttempts(store),
+    records.practiceAttempts(),
+    records.progress(),
+    records.predictions(),
+  ]);
+  const chapters = infos.map((chapter) => ({
+    ...chapter,
+    exercises: chapter.exercises.map((exercise) => ({ ...exercise, best: attempts[exercise.id]?.best ?? 0 })),
+    predictions: answerStatusOf(chapter.questions, predictions),
+  }));
+  return { chapters: await records.withEarnedTasks(chapters), attempts, practice, progress };
+}
+
+export const chapterOfExercise = ({ chapters }: Standing, id: string | undefined): ChapterStanding | undefined =>
+  chapters.find((chapter) => id?.startsWith(`${chapter.id}/`));
+
+function isPassed(standing: Standing, id: string): boolean {
+  const record = standing.attempts[id];
+  // The maximum that was saved with an attempt may be outdated, so the course's comes first.
+  const points = chapterOfExercise(standing, id)?.exercises.find((exercise) => exercise.id === id)?.points;
+  return (record?.best ?? 0) >= (points ?? (record?.maxScore || 1));
+}
+
+export const isOfferDone = (standing: Standing, offer: LabOffer): boolean =>
+  isPassed(standing, offer.exercise) || (standing.attempts[offer.exercise]?.stage ?? 1) > (offer.lastStage ?? Infinity);
+
+/** The ids of the chapter's main exercises that lack points, in the chapter's order. */
+export const openExercisesOf = (chapter: ChapterStanding): readonly string[] =>
+  withMainTasks(chapter).exercises.flatMap(({ id, best, points }) => (best < (points ?? 0) ? [id] : []));
+
+/** The exercises that were checked, the latest first. */
+const checksOf = ({ attempts }: Standing): readonly { readonly id: string; readonly at: string }[] =>
+  Object.entries(attempts)
+    .flatMap(([id, record]) => (typeof record?.last?.at === "string" ? [{ id, at: record.last.at }] : []))
+    .toSorted((left, right) => right.at.localeCompare(left.at));
+
+/** Whether a lab is finished, or has reached a stage that is offered only after a chapter that is still to do. */
+function leadsBackToPath(standing: Standing, id: string): boolean {
+  const offers = standing.chapters.flatMap((chapter) => chapter.offers ?? []).filter((offer) => offer.exercise === id);
+  const open = offers.find((offer) => !isOfferDone(standing, offer));
+  if (open === offers[0]) return false;
+  return (
+    open === undefined ||
+    standing.chapters.some((chapter) => chapter.offers?.includes(open) && openExercisesOf(chapter).length > 0)
+  );
+}
+
+/** The chapter of the latest check or visit. A visit to a chapter with nothing left to solve only looks something up. */
+export function latestChapter(standing: Standing): ChapterStanding | undefined {
+  const check = checksOf(standing).find(({ id }) => !leadsBackToPath(standing, id));
+  const { leftOff } = standing.progress;
+  const visited = standing.chapters.find(({ id }) => id === leftOff?.chapter);
+  const isVisitLatest = visited && openExercisesOf(visited).length > 0 && leftOff!.at >= (check?.at ?? "");
+  return isVisitLatest ? visited : chapterOfExercise(standing, check?.id);
+}
+
+/**
+ * The next exercise of the main path from a chapter on, then those that were skipped, and then all others.
+ * Optional chapters come after the route, unless the learner is in one.
+ * @param ids the exercises that have checks, in reading order
+ */
+export function nextExercise(
+  standing: Standing,
+  ids: readonly string[],
+  from: ChapterStanding | undefined,
+): string | undefined {
+  const { chapters } = standing;
+  const start = from === undefined ? 0 : chapters.indexOf(from);
+  const onwards = [...chapters.slice(start), ...chapters.slice(0, start)];
+  const hasLeftRoute = from !== undefined && isOptionalChapter(from.id);
+  const path = (hasLeftRoute ? onwards : [...routeOf(onwards), ...onwards])
+    .filter((chapter) => chapter === from || !chapterCompletionOf(chapter).done)
+    .flatMap((chapter) => withMainTasks(chapter).exercises.map(({ id }) => id));
+  const begun = checksOf(standing).flatMap(({ id }) => (from && openExercisesOf(from).includes(id) ? [id] : []));
+  return [...begun, ...path, ...ids].find((id) => ids.includes(id) && !isPassed(standing, id));
+}
+
+/** The exercise that failed last, on the path or not, unless the learner has gone elsewhere since; or else the next. */
+export function currentExercise(standing: Standing, ids: readonly string[]): string | undefined {
+  const from = latestChapter(standing);
+  const [check] = checksOf(standing);
+  if (check !== undefined && ids.includes(check.id) && !isPassed(standing, check.id)) {
+    const isLatest = check.at > (standing.progress.leftOff?.at ?? "");
+    if (isLatest || chapterOfExercise(standing, check.id) === from) return check.id;
+  }
+  return nextExercise(standing, ids, from);
+}

@@ -1,0 +1,151 @@
+/** Exports and imports the reader's work as one file: a backup, or a transfer to another browser or installation. */
+import { isUntouched } from "../../../course/unedited-stubs";
+import { parseJsonFields, type JsonFields } from "../../../work/json-fields";
+import { backUpText, originalPathOf, backupPathOf } from "../../../work/backups";
+import { migrateLegacyBackups } from "../../../work/legacy-backups";
+import { mergeRecords } from "../../../work/merge-records";
+import { progressPath, ProgressRecords } from "../../../work/progress-records";
+import { donePath } from "../../../work/record-paths";
+import type { Store } from "../../../work/store";
+import { MemoryStore, type TextFile } from "../../../work/text-store";
+import { localStatePath, parseWorkFile, type WorkFile } from "../../../work/work-file";
+import { allDrafts } from "../../state/saving/drafts";
+import { readDraft } from "../../model/answer-draft";
+import { isPersistentStore } from "./browser-store";
+import { writeCopies } from "./chapters";
+import { exportLocalState, importLocalState, importReadingPositions } from "./local-state";
+import { mergeBasesPath, backUpNotebook } from "./notebook-backups";
+import { requestPersistentStorage, readersStore, readFields, siteExercise, writeFields } from "./site";
+
+/** The file that records when the reader last exported their work. */
+const lastExportPath = ".distlab/saved-file.json";
+/** Whether a file is only bookkeeping, with nothing that the reader wrote. */
+const isBookkeeping = (path: string): boolean =>
+  [lastExportPath, progressPath, donePath, mergeBasesPath].includes(path);
+
+/**
+ * The answers that exist only as drafts, because of a conflict or a full disk. Each gets the path of a backup, so that
+ * an export includes it as an earlier version of the answer.
+ */
+export function unsavedAnswers(): readonly (readonly [path: string, file: TextFile])[] {
+  return allDrafts().flatMap(({ path, json }, index) => {
+    const text = exerciseIdOf(path) === null ? undefined : readDraft(json)?.text;
+    const at = new Date(Date.now() + index).toISOString();
+    return text === undefined ? [] : [[backupPathOf(path, at), { text, at }] as const];
+  });
+}
+
+export async function createWorkFile(): Promise<Blob> {
+  const store = await readersStore();
+  const paths = await store.list("");
+  const state = exportLocalState(paths);
+  const stateFile = { text: JSON.stringify(state), at: new Date().toISOString() };
+  const files = paths.map(async (path) => {
+    const { text, at } = (await store.read(path))!;
+    return [path, { text, at }] as const;
+  });
+  const work: WorkFile = {
+    distlabWork: 1,
+    files: Object.fromEntries([
+      ...(await Promise.all(files)),
+      ...unsavedAnswers(),
+      ...(state === null ? [] : [[localStatePath, stateFile]]),
+    ]),
+  };
+  return new Blob([JSON.stringify(work)], { type: "application/json" });
+}
+
+/**
+ * Records an export. Call it once the reader has the file.
+ * @param at when the file was made
+ */
+export const recordExport = async (at = new Date().toISOString()): Promise<void> => writeFields(lastExportPath, { at });
+
+/** Whether the reader has written something since the work was last saved as a file. */
+export async function hasUnexportedWork(): Promise<boolean> {
+  const store = await readersStore();
+  const { at: exportedAt = "" } = await readFields(lastExportPath);
+  const paths = (await store.list("")).filter((path) => !isBookkeeping(path));
+  const times = await Promise.all(paths.map(async (path) => (await store.read(path))?.at ?? ""));
+  return times.some((at) => at > String(exportedAt));
+}
+
+/** The result of an import. */
+export interface WorkImportResult {
+  /** How many answers and chapters came from the file. */
+  readonly count: number;
+  /** The paths of the record files, such as progress or points, that were skipped because they are damaged. */
+  readonly damaged: readonly string[];
+}
+
+/**
+ * Imports a work file. Of two versions of an answer or notebook, the newer wins and the older is backed up: an answer
+ * among the exercise's earlier versions, a notebook among the reader's own.
+ */
+export async function importWorkText(text: string): Promise<WorkImportResult> {
+  const source = new MemoryStore(parseWorkFile(text).files);
+  await migrateLegacyBackups(source);
+  void requestPersistentStorage().catch(() => undefined);
+  const store = await readersStore();
+  const wasExported = !(await hasUnexportedWork());
+  const bases = parseJsonFields((await source.read(mergeBasesPath))?.text) ?? {};
+  const importedPaths = await store.withLock(() => importFiles(source, store, bases));
+  const records = new ProgressRecords(store);
+  const progressBefore = await records.progress();
+  const { damagedPaths: damaged } = await mergeRecords(source, store, importedPaths);
+  importReadingPositions(progressBefore, await records.progress());
+  importLocalState(parseJsonFields((await source.read(localStatePath))?.text) ?? {}, importedPaths);
+  if (wasExported) await recordExport();
+  return { count: [...importedPaths].filter((path) => !path.startsWith(".distlab/kept/")).length, damaged };
+}
+
+/** The exercise whose answer is at this path; null for other files. */
+const exerciseIdOf = (path: string): string | null => /^exercises\/(.+)\.ts$/.exec(path)?.[1] ?? null;
+
+/**
+ * @param bases the merge bases of the imported chapter copies
+ * @returns the paths of the files that were imported
+ */
+async function importFiles(source: Store, store: Store, bases: JsonFields): Promise<ReadonlySet<string>> {
+  const importedPaths = new Set<string>();
+  const copies = new Map<string, TextFile>();
+  for (const path of await source.list("")) {
+    if (/^\.distlab\/[^/]+$/.test(path)) continue;
+    const file = (await source.read(path))!;
+    const id = exerciseIdOf(path);
+    const stub = id === null ? undefined : (await siteExercise(id))?.stub;
+    const existing = await store.read(path);
+    if (existing !== null && path.startsWith(".distlab/kept/")) {
+      if (existing.text !== file.text) await backUpText(store, originalPathOf(path), file.text, file.at);
+      continue;
+    }
+    // An unchanged stub does not count as an answer.
+    const isStub = ({ text }: TextFile): boolean => id !== null && isUntouched(id, text, stub);
+    const localFile = existing === null || isStub(existing) ? null : existing;
+    if (isStub(file) || localFile?.text === file.text) continue;
+    const isNewer = localFile === null || file.at > localFile.at;
+    const older = isNewer ? localFile : file;
+    if (older !== null) {
+      if (id === null) await backUpNotebook(path.replace(/^\.distlab\//, ""), older, isNewer ? undefined : bases);
+      else await backUpText(store, path, older.text, older.at);
+    }
+    if (!isNewer) continue;
+    if (path.startsWith(".distlab/notebooks/")) copies.set(path, { text: file.text, at: file.at });
+    else await store.write(path, file.text, file.at);
+    importedPaths.add(path);
+  }
+  await writeCopies(copies, bases);
+  return importedPaths;
+}
+
+/**
+ * How long this browser keeps what is written: "good" is until the reader deletes it, "space" while the disk has space,
+ * "week" until seven days of use without a visit, "tab" until the tab is closed.
+ */
+export async function storageLifetime(): Promise<"good" | "space" | "week" | "tab"> {
+  if (!isPersistentStore(await readersStore())) return "tab";
+  const storage = navigator.storage as StorageManager | undefined;
+  if ((await storage?.persisted()) === true) return "good";
+  // Safari, and every browser on an iPhone or iPad.
+  return (navigator.vendor as string | undefined)?.startsWith("Apple") === true ? "week" : "space";
+}

@@ -1,0 +1,26 @@
+/**
+ * Reads a lab's check history: which version to compare with, and whether a stage was just passed. A lab is an exercise
+ * that is solved in stages.
+ */
+import type { CheckedVersion } from "../../course/api-types";
+
+/**
+ * The version of the answer to compare the latest with. After a regression, that is the last version that passed more
+ * stages; otherwise, the first that passed as many as the latest.
+ */
+export function milestoneOf(versions: readonly CheckedVersion[]): CheckedVersion | undefined {
+  const latest = versions.at(-1);
+  if (latest === undefined) return undefined;
+  const betterVersion = versions.findLast(
+    (version) => version.stagesPassed > latest.stagesPassed && version.fingerprint !== latest.fingerprint,
+  );
+  return betterVersion ?? versions.find(({ stagesPassed }) => stagesPassed > 0 && stagesPassed === latest.stagesPassed);
+}
+
+/** Whether the latest version is the first to get this far, so that a failure in the next stage is expected. */
+export function hasJustPassed(versions: readonly CheckedVersion[]): boolean {
+  const { fingerprint, stagesPassed = 0 } = versions.at(-1) ?? {};
+  const isLatest = (version: CheckedVersion): boolean =>
+    version.fingerprint === fingerprint && version.stagesPassed === stagesPassed;
+  return stagesPassed > 0 && versions.every((version) => version.stagesPassed < stagesPassed || isLatest(version));
+}

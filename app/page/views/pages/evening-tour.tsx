@@ -1,0 +1,170 @@
+/**
+ * "One evening", a short guided route through parts of several chapters: its overview page, and the progress badge,
+ * opening and next-step card that those chapters show.
+ */
+import type { ComponentChildren, JSX } from "preact";
+import { eveningTour, hasSecondWeek, secondWeek, type TourLink } from "../../../course/evening-tour";
+import { onCallId } from "../../../course/notebook-ids";
+import { chapterNumberOf } from "../../client/course";
+import { addressOf, eveningAddress } from "../../state/navigation/address";
+import { currentCourse } from "../../state/course/course";
+import { eveningProgress, goToStep, nextEveningStep } from "../../state/course/evening-tour-progress";
+import { Icon, ProgressRing } from "../common/icons";
+import { EveningResults } from "./evening-tour-results";
+import { PlainPage } from "./plain-page";
+
+const { stops } = eveningTour;
+
+/** The URL of a step. Past the last step, the URL of the overview page, which has the closing text. */
+const addressOfStep = (step: number): string =>
+  stops[step] ? addressOf(stops[step].chapter, stops[step].target) : eveningAddress;
+
+/** A card that links to a step of the route, with a progress ring. `children` is the caption above the title. */
+function StepCard({
+  step,
+  completedStep,
+  children,
+}: {
+  /** The index in `stops` of the step to go to. */
+  step: number;
+  /** The index of the step that a click marks as done. */
+  completedStep?: number;
+  children: ComponentChildren;
+}): JSX.Element {
+  const doneCount = new Set([...eveningProgress.value.done, ...(completedStep === undefined ? [] : [completedStep])])
+    .size;
+  const { title = "Finish the evening", description = "See what you have learned, and where to go on." } =
+    stops[step] ?? {};
+  return (
+    <a class="continue" href={addressOfStep(step)} onClick={() => goToStep(step, completedStep)}>
+      <ProgressRing
+        fraction={doneCount / stops.length}
+        size={44}
+        label={`${doneCount} of ${stops.length} steps done`}
+      />
+      <span class="continue-words">
+        <small>{children}</small>
+        <strong>{title}</strong>
+        <em>{description}</em>
+      </span>
+      <Icon name="arrow" />
+    </a>
+  );
+}
+
+const nameOfStep = (step: number): string => `${eveningTour.title}: step ${step + 1} of ${stops.length}`;
+
+/** What a chapter shows above the first cell of a step. */
+export function StartOfStep({ step }: { step: number }): JSX.Element {
+  return (
+    <div class="evening-opening" role="note" aria-label={nameOfStep(step)}>
+      <small>{nameOfStep(step)}</small>
+      <p>{stops[step]!.opening}</p>
+    </div>
+  );
+}
+
+/**
+ * The card that a chapter shows at the end of a step.
+ * @param isHeldBack whether a question hides the step's last cells, which the card would lead the reader past
+ */
+export function EndOfStep({ step, isHeldBack }: { step: number; isHeldBack: boolean }): JSX.Element {
+  const stepName = nameOfStep(step);
+  return (
+    <nav class="evening-end" aria-label={`${eveningTour.title}: end of step ${step + 1}`}>
+      {isHeldBack ? (
+        <p class="soft">{stepName} goes on when you answer or skip the question above.</p>
+      ) : (
+        <StepCard step={step + 1} completedStep={step}>
+          {stepName} ends here
+        </StepCard>
+      )}
+      <button type="button" class="link" onClick={() => goToStep(null)}>
+        Leave the route and read on
+      </button>
+    </nav>
+  );
+}
+
+/** The route's progress, in a chapter's toolbar. */
+export function EveningBadge(): JSX.Element {
+  return (
+    <a class="evening-badge" href={eveningAddress} title={eveningTour.title}>
+      <span>{eveningTour.title} · step </span>
+      {(eveningProgress.value.current ?? 0) + 1} of {stops.length}
+    </a>
+  );
+}
+
+/** A link that leaves the route. */
+const linkItem = ({ chapter, target, title, description }: TourLink): JSX.Element => (
+  <li key={title}>
+    <a href={addressOf(chapter, target)} onClick={() => goToStep(null)}>
+      {title}
+    </a>
+    . {description}
+  </li>
+);
+
+/** Where to go on after the evening. */
+function WayOn(): JSX.Element {
+  const { chapter, title, description } = eveningTour.next;
+  return (
+    <>
+      <a class="continue" href={addressOf(chapter)}>
+        <span class="continue-words">
+          <small>After the evening</small>
+          <strong>{title}</strong>
+          <em>{description}</em>
+        </span>
+        <Icon name="arrow" />
+      </a>
+      {hasSecondWeek(currentCourse.value?.map.chapters ?? []) ? (
+        <>
+          <h2>{secondWeek.title}</h2>
+          <ol>{secondWeek.links.map(linkItem)}</ol>
+        </>
+      ) : null}
+    </>
+  );
+}
+
+/** The route's overview page. `onMenu` opens the side bar on a narrow screen. */
+export function Evening({ onMenu }: { onMenu: () => void }): JSX.Element {
+  const { current: currentStep, done: doneSteps } = eveningProgress.value;
+  const nextStep = nextEveningStep();
+  const minutesLeft = stops.reduce((sum, stop, step) => sum + (doneSteps.includes(step) ? 0 : stop.minutes), 0);
+  const isFinished = nextStep < 0;
+  return (
+    <PlainPage name="evening" title={eveningTour.title} onMenu={onMenu}>
+      <p>{isFinished ? `You have finished all ${stops.length} steps.` : eveningTour.summary}</p>
+      {isFinished ? (
+        <>
+          <EveningResults />
+          <p>{eveningTour.ending}</p>
+          <WayOn />
+          <h2>The evening's steps</h2>
+        </>
+      ) : (
+        <StepCard step={nextStep}>
+          {nextStep === 0 ? "Start" : "Continue"} with step {nextStep + 1} · {minutesLeft} minutes to go
+        </StepCard>
+      )}
+      <ol>
+        {stops.map((stop, step) => (
+          <li key={stop.title} aria-current={step === currentStep ? "step" : undefined}>
+            <a href={addressOfStep(step)} onClick={() => goToStep(step)}>
+              {stop.title}
+            </a>
+            . {stop.description}
+            <small>
+              {stop.chapter === onCallId ? "On call" : `Chapter ${chapterNumberOf(stop.chapter)}`} · {stop.minutes} min{" "}
+              {doneSteps.includes(step) ? <b>✓ done</b> : null}
+            </small>
+          </li>
+        ))}
+      </ol>
+      {isFinished ? null : <p>{eveningTour.ending}</p>}
+    </PlainPage>
+  );
+}

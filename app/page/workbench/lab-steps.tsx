@@ -1,0 +1,211 @@
+/** A lab's steps in the workbench: a row with all their ticks, and one step with its goal, hints and code. */
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { ExerciseResult, Ladder } from "../../../lib/grade/result";
+import { stepSigns, topStepOf } from "../../../lib/grade/stages";
+import { chapterNumberOf, showSolution, type ExerciseState } from "../client/course";
+import { isSite } from "../client/site/site";
+import { reasonOf } from "../model/error-lines";
+import { InlineMarkdown } from "../output/inline-markdown";
+import type { ExerciseSession } from "../state/exercises/exercise-session";
+import { Prose } from "../views/common/prose";
+import { ConfirmSolution } from "../views/exercise/outcome";
+
+export type Step = NonNullable<ExerciseState["steps"]>[number];
+
+const stateOf = ({ number }: Step, ladder: Ladder | undefined) => ladder?.steps[number - 1]?.state;
+
+interface TicksProperties {
+  readonly steps: readonly Step[];
+  /** Undefined until a check has played the steps. */
+  readonly ladder: Ladder | undefined;
+  readonly openStep: Step | undefined;
+  readonly onChoose: (step: Step) => void;
+}
+
+export function StepTicks({ steps, ladder, openStep, onChoose }: TicksProperties): JSX.Element | null {
+  if (steps.length === 0) return null;
+  return (
+    <nav class="step-ticks" aria-label="Steps">
+      <span class="soft">Steps</span>
+      {steps.map((step, index) => {
+        const state = stateOf(step, ladder);
+        const label = `Step ${step.number}${state ? `, ${state}` : ""}: ${step.goal}`;
+        return (
+          <button
+            key={step.number}
+            type="button"
+            class={index > 0 && steps[index - 1]!.stage !== step.stage ? "opens-stage" : undefined}
+            data-state={step.number === ladder?.current ? "current" : state}
+            title={label}
+            aria-label={label}
+            aria-current={step.number === openStep?.number ? "step" : undefined}
+            onClick={() => onChoose(step)}
+          >
+            {step.number}
+            {state && stepSigns[state]}
+          </button>
+        );
+      })}
+    </nav>
+  );
+}
+
+function Difference({ text }: { text: string }): JSX.Element {
+  const lines = text.trimEnd().split("\n");
+  return (
+    <pre class="step-difference" tabIndex={0}>
+      {lines.map((line, index) => {
+        const Line = line.startsWith("+") ? "ins" : line.startsWith("-") ? "del" : "span";
+        return (
+          <Line key={index}>
+            <span class="step-sign">{line.slice(0, 2)}</span>
+            {`${line.slice(2)}\n`}
+          </Line>
+        );
+      })}
+    </pre>
+  );
+}
+
+/** Like a solution, a step's code is shown before a pass only after a confirmation. */
+function StepCode({ session: { grading }, step }: { session: ExerciseSession; step: Step }): JSX.Element {
+  const [isConfirming, setConfirming] = useState(false);
+  const [code, setCode] = useState<string>();
+  const [error, setError] = useState<string>();
+  const load = async (): Promise<void> => {
+    try {
+      setCode((await showSolution(grading.id, step.number))?.content);
+    } catch (thrown) {
+      setError(reasonOf(thrown));
+    }
+    setConfirming(false);
+  };
+  if (code !== undefined)
+    return (
+      <details open>
+        <summary>What this step changes in the course's solution</summary>
+        <Difference text={code} />
+      </details>
+    );
+  if (isConfirming) return <ConfirmSolution onNo={() => setConfirming(false)} onYes={load} />;
+  const ask = (): void => (grading.state.peek()?.passed ? void load() : setConfirming(true));
+  return (
+    <>
+      <button type="button" class="link" onClick={ask}>
+        Show this step's code
+      </button>
+      {error === undefined ? null : <p class="bad">{error}</p>}
+    </>
+  );
+}
+
+/** What stands in place of a step's run. */
+const textsWithoutRun = {
+  passed: "This step passes.",
+  failed: "This step fails. Check shows the run of one step at a time.",
+  "not reached": "No run failed, but your servers never got into this step's situation, so it has no tick.",
+};
+
+interface TaskProperties {
+  readonly session: ExerciseSession;
+  readonly step: Step;
+  readonly ladder: Ladder | undefined;
+  /** Whether the step's failing run follows. */
+  readonly hasRun: boolean;
+}
+
+/** A step's rule, hints and code. */
+function StepHelp({
+  session,
+  step,
+  label,
+}: Pick<TaskProperties, "session" | "step"> & { label?: string }): JSX.Element {
+  const { number, hints, rule, hasCode } = step;
+  return (
+    <div class="step-help">
+      {label && <b title={step.goal}>{label}</b>}
+      {rule && (
+        <Prose
+          source={`[The rule in chapter ${chapterNumberOf(rule.chapter)}](<${rule.chapter}.ipynb#${encodeURIComponent(rule.section)}>)`}
+          cellId={`${session.cellId}-rule-${number}`}
+          folder={session.chapter.folder}
+        />
+      )}
+      {hints.map((hint, index) => (
+        <details key={hint}>
+          <summary>{`Hint ${index + 1}`}</summary>
+          <p>
+            <InlineMarkdown text={hint} />
+          </p>
+        </details>
+      ))}
+      {hasCode ? <StepCode session={session} step={step} /> : null}
+    </div>
+  );
+}
+
+export function StepTask({ session, step, ladder, hasRun }: TaskProperties): JSX.Element {
+  const state = stateOf(step, ladder);
+  const furthest = session.grading.state.value?.steps?.find(({ number }) => number === ladder?.furthest);
+  return (
+    <section class="step-task" aria-label={`Step ${step.number}`}>
+      <h2>{`Step ${step.number}: ${step.goal}`}</h2>
+      <StepHelp session={session} step={step} />
+      {furthest && step.number === ladder?.current ? (
+        <StepHelp session={session} step={furthest} label={`For step ${furthest.number}:`} />
+      ) : null}
+      {state && !hasRun ? <p class="soft">{textsWithoutRun[state]}</p> : null}
+    </section>
+  );
+}
+
+export function CheckForPoints({ session }: { session: ExerciseSession }): JSX.Element {
+  return (
+    <button
+      type="button"
+      class="small"
+      disabled={session.grading.phase.value.kind === "checking"}
+      onClick={() => void session.check(true, true)}
+    >
+      Check for the points
+    </button>
+  );
+}
+
+interface EndingProperties {
+  readonly session: ExerciseSession;
+  readonly result: ExerciseResult;
+  readonly isOpen: boolean;
+}
+
+/** What the last tick earns: the points of the steps' stages, and then the commands to try. */
+export function LadderEnding({ session, result, isOpen }: EndingProperties): JSX.Element | null {
+  const top = topStepOf(result);
+  if (top === undefined) return null;
+  const lacksPoints = result.isQuick === true && session.grading.state.value!.best < result.score;
+  return (
+    <details class="ladder-ending" open={isOpen || lacksPoints}>
+      <summary>{`✓ All ${top.number} steps pass`}</summary>
+      {lacksPoints ? (
+        <p>
+          {`The thorough check tries more runs, and awards up to ${result.score} points for stages 1 to ${top.stage}. `}
+          <CheckForPoints session={session} />
+        </p>
+      ) : (
+        <p>{`You have earned the ${result.score} points of stages 1 to ${top.stage}.`}</p>
+      )}
+      <p>
+        <InlineMarkdown text={top.ending!} />
+      </p>
+      {isSite ? (
+        <p class="soft">
+          <InlineMarkdown text={needsOnSite} />
+        </p>
+      ) : null}
+    </details>
+  );
+}
+
+const needsOnSite =
+  "These commands need a terminal, Node.js and a copy of the course on your computer. To take your answer there, choose “Save as a file” on the home page, and run `npx distlab import distlab-work.json`.";

@@ -1,0 +1,21 @@
+/** Records samples of stored data, which the release's own code makes. */
+import { execFileSync } from "node:child_process";
+import { cpSync, rmSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { samplesFolder } from "./record-files";
+
+/** Without its folder, which differs between releases. */
+const sampler = "make-samples.test.ts";
+
+/** @param tree a temporary folder with the release's files */
+export function recordSamples(root: string, tree: string, format: number): void {
+  symlinkSync(join(root, "node_modules"), join(tree, "node_modules"), "junction");
+  const samples = join(tree, "samples");
+  execFileSync(process.execPath, [join(root, "node_modules/vitest/vitest.mjs"), "run", sampler, "--silent"], {
+    cwd: tree,
+    env: { ...process.env, DISTLAB_SAMPLES: samples },
+    stdio: "inherit",
+  });
+  rmSync(samplesFolder(root, format), { recursive: true, force: true, maxRetries: 5 });
+  cpSync(samples, samplesFolder(root, format), { recursive: true });
+}

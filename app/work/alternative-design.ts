@@ -1,0 +1,49 @@
+/**
+ * After a design has passed, shows another one from the solution's file, so that a copy of the course without solutions
+ * holds no passing design. There, a comment that begins "This design costs" stands above `parts`, and each further design
+ * is a comment that begins "Another design costs" and ends with its own `parts`.
+ */
+import type { ExerciseResult } from "../course/api-types";
+
+interface ListedDesign {
+  /** The declaration of its `parts`. */
+  readonly source: string;
+  /** What it costs, gains and gives up, in sentences. */
+  readonly trade: string;
+}
+
+/** The designs stand in comments because authors have written them so: see docs/designing-a-service.md. */
+const listedDesign = /^(?:This|Another) design (?<trade>costs [^]*?)\n(?<source>export const parts[^]*?\};)$/gm;
+
+export function designsIn(solution: string): readonly ListedDesign[] {
+  const uncommented = solution.replaceAll("\r", "").replaceAll(/^\/\/ /gm, "");
+  return [...uncommented.matchAll(listedDesign)].map(({ groups }) => ({
+    source: groups!["source"]!,
+    trade: `It ${groups!["trade"]!.replaceAll("\n", " ")}`,
+  }));
+}
+
+/** The settings in JSON or code, such as "count:3", and "queue:" for a part. */
+function settingsIn(text: string): readonly string[] {
+  const parts = text.slice(text.indexOf("{")).replaceAll(/["\s]/g, "");
+  return parts.match(/\w+:\w*/g) ?? [];
+}
+
+/** How many settings only one of two designs has. */
+function distanceBetween(one: string, other: string): number {
+  const left = settingsIn(one);
+  const right = settingsIn(other);
+  return [...left, ...right].filter((setting) => left.includes(setting) !== right.includes(setting)).length;
+}
+
+/** Adds the design that is least like the answer, unless the checks have supplied one. */
+export function withOtherDesign(result: ExerciseResult, solution: string | null): ExerciseResult {
+  const last = result.checks.at(-1);
+  const hasPassedThoroughly = result.passed && !result.isQuick;
+  if (!hasPassedThoroughly || !last?.service || !last.measures || last.service.other) return result;
+  const own = JSON.stringify(last.service.run.parts);
+  const distance = ({ source }: ListedDesign): number => distanceBetween(own, source);
+  const [other] = designsIn(solution ?? "").toSorted((left, right) => distance(right) - distance(left));
+  if (!other || distance(other) === 0) return result;
+  return { ...result, checks: [...result.checks.slice(0, -1), { ...last, service: { ...last.service, other } }] };
+}

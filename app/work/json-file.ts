@@ -1,0 +1,52 @@
+/**
+ * A JSON object in one of the reader's files: progress, predictions or points. If writing fails, a callback is notified
+ * and the value stays in memory, so that the reader can go on working.
+ */
+import { markWork } from "./completed-tasks";
+import { parseJsonFields, type JsonFields } from "./json-fields";
+import { attemptsPath, predictionsPath } from "./record-paths";
+import { errorCode, type Store } from "./store";
+
+/** Called when a record could not be saved, with its path and the system's error code. */
+export type SaveErrorHandler = (path: string, code: string) => void;
+
+export class WorkRecord {
+  /** The latest value if writing it failed; otherwise null. */
+  private unsavedValue: JsonFields | null = null;
+
+  constructor(
+    private readonly store: Store,
+    private readonly path: string,
+    private readonly onSaveError: SaveErrorHandler,
+  ) {}
+
+  async read(): Promise<JsonFields> {
+    return this.unsavedValue ?? parseJsonFields((await this.store.read(this.path))?.text) ?? {};
+  }
+
+  /**
+   * An atomic read-modify-write. `update` returns the value to store (`next`), and a `result` for the caller. A damaged
+   * file is backed up first.
+   */
+  change<Result>(update: (old: JsonFields) => { readonly next: object; readonly result: Result }): Promise<Result> {
+    return this.store.withLock(async () => {
+      const text = (await this.store.read(this.path))?.text;
+      const current = this.unsavedValue ?? parseJsonFields(text);
+      const { next, result } = update(current ?? {});
+      try {
+        if ([attemptsPath, predictionsPath].includes(this.path)) await markWork(this.store);
+        if (text !== undefined && parseJsonFields(text) === null) {
+          await this.store.copy(this.path, `${this.path}.unreadable-${Date.now()}`);
+        }
+        await this.store.write(this.path, `${JSON.stringify(next, null, 2)}\n`);
+        this.unsavedValue = null;
+      } catch (error) {
+        const code = errorCode(error);
+        if (code === null) throw error;
+        this.unsavedValue = next as JsonFields;
+        this.onSaveError(this.path, code);
+      }
+      return result;
+    });
+  }
+}

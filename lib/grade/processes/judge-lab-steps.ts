@@ -1,0 +1,75 @@
+/**
+ * Judges a lab that has steps. The steps are played first, by a judge of their own, so that they cannot change a
+ * verdict. A stage that then fails is explained by the run of its first failed step.
+ */
+import type { CheckResult, Ladder, StepResult } from "../result";
+import type { Outline } from "../score";
+import { stepsOf } from "../stages";
+import { judgeLab } from "./parallel-lab-judging";
+import type { LabScheduleOptions, StartJudge } from "./parallel-lab-judging";
+import type { CheckProgressOptions, JudgeReport, StageCheckOptions } from "./messages";
+
+/** @param resultsOf reads a report's results, with the answer's lines */
+export async function judgeWithLadder(
+  start: StartJudge,
+  exercise: Outline,
+  options: LabScheduleOptions & StageCheckOptions & CheckProgressOptions,
+  resultsOf: (report: JudgeReport) => readonly CheckResult[],
+): Promise<JudgeReport> {
+  const { signal } = options;
+  if (stepsOf(exercise.stages).length === 0) return judgeLab(start, exercise, options, resultsOf);
+  const steps = await playSteps(start, exercise, signal);
+  if (typeof steps === "string") {
+    const verdict = await judgeLab(start, exercise, options, resultsOf);
+    // If the answer does not load, or the check was stopped, the verdict says so already.
+    return verdict.problems.length > 0 ? verdict : { ...verdict, ladderProblem: steps };
+  }
+
+  const failedSteps = steps.filter(({ state }) => state === "failed");
+  const stepSeeds: { [stage: number]: number } = {};
+  for (const { stage, seed } of failedSteps) stepSeeds[stage] ??= seed!;
+  const firstStage = Math.min(options.firstStage ?? 1, failedSteps[0]?.stage ?? Infinity);
+  const report = await judgeLab(start, exercise, { ...options, firstStage, stepSeeds }, resultsOf);
+  const withLadder = (ladder: Ladder): JudgeReport => ({ ...report, ladder });
+
+  const failedStage = report.results.find(({ passed }) => !passed)?.stage ?? Infinity;
+  const current = stepToWorkOn(steps, failedStage);
+  if (current === undefined || report.problems.length + report.unfinished.length > 0) return withLadder({ steps });
+  if (report.results.some(({ seed }) => seed === current.seed)) return withLadder({ steps, current: current.number });
+
+  // The step's stage has passed or was not checked, so no check shows the step's run.
+  const only = exercise.checks.findLast(({ stage }) => stage === current.stage)!.name;
+  const failure = resultsOf(await start({ only, seed: current.seed, kept: undefined }, { signal })).at(-1);
+  return withLadder(failure?.passed === false ? { steps, current: current.number, failure } : { steps });
+}
+
+/** The steps' verdicts, or the reason why they were not played to the end. */
+async function playSteps(
+  start: StartJudge,
+  { stages }: Outline,
+  signal: AbortSignal | undefined,
+): Promise<readonly StepResult[] | string> {
+  const steps = stepsOf(stages);
+  const { stepVerdicts, problems, unfinished } = await start({ onlySteps: true }, { signal });
+  if (stepVerdicts?.length !== steps.length) return unfinished[0] ?? problems[0] ?? "their runs gave no verdict";
+  return steps.map(({ hints: _hints, ...step }, index) => ({ ...step, ...stepVerdicts[index]! }));
+}
+
+/**
+ * The first failed step up to the stage that fails. Steps block nothing, so one is passed over if its stage passes and
+ * the learner has earned a tick in the next.
+ */
+function stepToWorkOn(steps: readonly StepResult[], failedStage: number): StepResult | undefined {
+  const hasTick = (stage: number): boolean => steps.some((step) => step.stage === stage && step.state === "passed");
+  const first = steps
+    .filter(({ state, stage }) => state === "failed" && stage <= failedStage)
+    .find(({ stage }) => stage === failedStage || !hasTick(stage + 1));
+  return first && (rewritingStep(steps, first) ?? first);
+}
+
+/** The step that the learner has reached, if it replaces the code of the broken step, whose hints are then out of date. */
+function rewritingStep(steps: readonly StepResult[], broken: StepResult): StepResult | undefined {
+  const reached = steps.find(({ state, stage }) => state === "failed" && stage > broken.stage);
+  // Its first scenario repeats the broken step's. The others also fail before the learner has begun it.
+  return reached?.rewrites === broken.number && reached.trial === 0 ? reached : undefined;
+}

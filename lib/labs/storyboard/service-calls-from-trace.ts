@@ -1,0 +1,153 @@
+/**
+ * Reads a run of servers that call services as moves: a request comes, a call takes effect, a server gives up, crashes
+ * or answers. The messages, retries and ids that carry these moves are left out.
+ */
+import type { Data, NodeId } from "../../protocol";
+import { kindOf } from "../../step";
+import type { RunStep } from "./steps-from-trace";
+import { fieldsOf } from "./annotations";
+import type { LabMove, LabStory } from "./annotations";
+
+/** A move with its place in the run. */
+export interface RunMove extends LabMove {
+  readonly step: RunStep;
+  /** What a service does by itself, such as settling a payment. */
+  readonly note?: string;
+  /** Whether the server stopped waiting before it had the reply to this call. */
+  readonly isReplyLate?: boolean;
+  /** Whether the server still waits for a call whose request was lost, and has never arrived. */
+  readonly isLost?: boolean;
+  /** Whether the server still waits for a service that stays unreachable. */
+  readonly isCutOff?: boolean;
+  /** The step in which the server's code made this call or answer, and the index of that effect. */
+  readonly cause?: readonly [step: RunStep, effect: number];
+}
+
+/** A server's call of a service, through all its retries. */
+interface ServiceCall {
+  readonly sent: RunMove;
+  isDone?: true;
+  isGivenUp?: true;
+  /** "arrived" once any copy of the request has. */
+  delivery?: "lost" | "arrived";
+  /** The step in which the server got the reply. */
+  heardIn?: number;
+}
+
+const keyOf = (from: NodeId, to: NodeId, message: Data): string =>
+  JSON.stringify([from, to, fieldsOf(message)["id"] ?? message]);
+
+const resultOf = (message: Data | undefined): Data => fieldsOf(message ?? null)["result"] ?? null;
+
+class MoveReader {
+  readonly moves: RunMove[] = [];
+  readonly calls = new Map<string, ServiceCall>();
+  /** For each step of a server: the number of the step that began its piece of work. */
+  private readonly tasks = new Map<RunStep | undefined, number>();
+  private readonly requests = new Map<string, RunMove>();
+  private readonly served = new Set<string>();
+
+  constructor(
+    private readonly clients: ReadonlySet<NodeId>,
+    private readonly notes: LabStory["notes"],
+  ) {}
+
+  read(step: RunStep): void {
+    const call = this.calls.get(keyOf(step.from ?? "", step.node, step.message));
+    if (call && step.kind === "lose") call.delivery ??= "lost";
+    if (call && step.kind === "deliver") call.delivery = "arrived";
+    if (step.kind === "lose" || step.kind === "duplicate" || this.clients.has(step.node)) return;
+    if (step.isAtServer) this.atServer(step);
+    else if (step.kind === "deliver" && !step.isHeld && kindOf(step.message) !== "ok") this.atService(step);
+    else if (step.kind === "timer") this.onServiceTimer(step);
+  }
+
+  private onServiceTimer(step: RunStep): void {
+    const { node, number: task } = step;
+    const move = { kind: "call", node, task, step, peer: node, request: null, result: null, changes: true } as const;
+    for (const note of this.notes?.(step) ?? [])
+      this.moves.push({ ...move, note: typeof note === "string" ? note : note.text });
+  }
+
+  private atService(step: RunStep): void {
+    const { node, from = "", message, sent, before, after } = step;
+    const key = keyOf(from, node, message);
+    const changes = before !== after;
+    const reply = sent.find((one) => keyOf(one.to, node, one.message) === key);
+    if (!changes && (this.served.has(key) || reply === undefined)) return;
+    this.served.add(key);
+    const call = this.calls.get(key);
+    const effect = { kind: "call", step, result: resultOf(reply?.message), changes } as const;
+    if (call === undefined)
+      return void this.moves.push({ ...effect, node: from, task: step.number, peer: node, request: message });
+    call.isDone = true;
+    const hasCrashed = this.moves.some(
+      (move) => move.kind === "crash" && move.node === from && move.step.number >= call.sent.step.number,
+    );
+    const lateAfter = hasCrashed ? "crash" : call.isGivenUp && "timeout";
+    // A late read that nobody waits for has no consequence.
+    if (changes || !lateAfter) this.moves.push({ ...call.sent, ...effect, ...(lateAfter && { lateAfter }) });
+  }
+
+  private atServer(step: RunStep): void {
+    const { node, from = "", message, number } = step;
+    const answered = kindOf(message) === "ok" ? this.calls.get(keyOf(node, from, message)) : undefined;
+    if (answered) answered.heardIn ??= number;
+    const task = answered?.sent.task ?? this.tasks.get(step.timerSet?.step) ?? number;
+    this.tasks.set(step, task);
+    const base = { node, task, step, peer: from, request: message, result: null };
+    if (step.isRestart) this.moves.push({ ...base, kind: "restart" });
+    // A service can ask too, with a webhook or a job.
+    const isAsked = this.clients.has(from) || (step.sentIn?.isAtServer === false && kindOf(message) !== "ok");
+    if (isAsked && (step.effects.length > 0 || !this.requests.has(keyOf(from, node, message)))) {
+      this.moves.push({ ...base, kind: "request" });
+      this.requests.set(keyOf(from, node, message), this.moves.at(-1)!);
+    }
+    const abandoned = step.abandons?.call;
+    const call = abandoned && this.calls.get(keyOf(node, abandoned.to, abandoned.message));
+    if (call) call.isGivenUp = true;
+    if (step.abandons) this.moves.push({ ...(call?.sent ?? base), kind: "timeout", step });
+    for (const [index, effect] of step.effects.slice(0, step.effectsKept).entries()) {
+      if (effect.kind !== "send") continue;
+      const cause = [step, index] as const;
+      const request = this.requests.get(keyOf(effect.to, node, effect.message));
+      const key = keyOf(node, effect.to, effect.message);
+      if (request) this.moves.push({ ...request, kind: "answer", step, cause, result: resultOf(effect.message) });
+      else if (!this.calls.has(key)) {
+        this.moves.push({ ...base, kind: "open call", peer: effect.to, request: effect.message, cause });
+        this.calls.set(key, { sent: this.moves.at(-1)! });
+      }
+    }
+    if (step.kind === "crash" || step.effectsKept !== undefined) this.moves.push({ ...base, kind: "crash" });
+  }
+}
+
+export function movesOf(
+  steps: readonly RunStep[],
+  clients: ReadonlySet<NodeId>,
+  isStall: boolean,
+  notes?: LabStory["notes"],
+): readonly RunMove[] {
+  const reader = new MoveReader(clients, notes);
+  for (const step of steps) reader.read(step);
+  const answers = new Map(
+    reader.moves.filter(({ kind }) => kind === "answer").map(({ task, step }) => [task, step.number]),
+  );
+  const crashes = new Map(
+    reader.moves.filter(({ kind }) => kind === "crash").map(({ node, step }) => [node, step.number]),
+  );
+  return reader.moves.flatMap((move) => {
+    const call = reader.calls.get(keyOf(move.node, move.peer, move.request));
+    if (call === undefined) return move;
+    if (move.kind === "open call" && (call.isDone || call.isGivenUp)) return [];
+    const isWaiting = isStall && !answers.has(move.task) && move.task > (crashes.get(move.node) ?? -1);
+    // The reply to one of the very last calls may just be on its way.
+    const isOverdue = (): boolean =>
+      steps.some((step) => step.timerSet?.step === call.sent.step && step.timerSet.call?.to === move.peer);
+    if (isWaiting && call.heardIn === undefined && !call.isGivenUp && isOverdue())
+      return { ...move, isUnheard: true, isLost: call.delivery === "lost" };
+    if (move.kind === "call" && call.isGivenUp) return { ...move, isReplyLate: true };
+    const isAwaited = (call.heardIn ?? Infinity) <= (answers.get(move.task) ?? Infinity);
+    return isAwaited || call.isGivenUp ? move : { ...move, isUnawaited: true };
+  });
+}

@@ -1,0 +1,60 @@
+/** How a design's parts differ from those of an earlier run: which boxes to mark, and a sentence. */
+import { list } from "../../draw/words";
+import { readParts } from "../price-list";
+import type { RentedParts } from "../price-list";
+import type { ServiceResult } from "../result";
+import { groupsOf, keyOf } from "./aggregate-results";
+import type { Group } from "./aggregate-results";
+import { groupName, many, nouns } from "./words";
+
+const some = (count: number, noun: string): string => (count === 1 ? `a ${noun}` : many(count, noun));
+
+/** What was ordered for a group. A phrase that begins with "no" is a default. */
+function featuresOf(result: ServiceResult, group: Group, name = groupName(group)): readonly string[] {
+  const parts = readParts(result.parts);
+  const { part, isOverseas, machines } = group;
+  const region = isOverseas ? { ...parts, ...parts.overseas } : parts;
+  const where = isOverseas ? " overseas" : "";
+  if (part === "proxy") return [`a proxy${where} that balances by “${region.web?.balancer ?? "round robin"}”`];
+  if (part === "db" && isOverseas) return [some(machines.length, "replica") + where];
+  const order: Partial<RentedParts["db"] & RentedParts["queue"]> = region[part] ?? {};
+  const { size, maxInFlight, maxLength, dropExpired, replicas = 0, shards = 1, writeQuorum = 1 } = order;
+  return [
+    some(part === "db" ? 1 : machines.length, size ? `${size} ${nouns[part]}` : nouns[part]) + where,
+    shards > 1 ? `${shards} shards` : "no shards",
+    replicas > 0 ? some(replicas, "replica") : "no replica",
+    writeQuorum > 1 ? `a write quorum of ${writeQuorum}` : "no wait for replicas",
+    maxInFlight === undefined ? `no limit at ${name}` : `a concurrency limit of ${maxInFlight} at ${name}`,
+    maxLength === undefined ? "no queue limit" : `a queue limit of ${maxLength}`,
+    `${dropExpired ? "" : "no "}expired requests dropped at ${name}`,
+  ];
+}
+
+interface PartChanges {
+  /** The keys of the groups that are new or changed. */
+  readonly groups: readonly string[];
+  readonly sentence: string;
+}
+
+export function changesBetween(before: ServiceResult, result: ServiceResult): PartChanges {
+  const earlier = new Map(groupsOf(before).map((group) => [keyOf(group), group]));
+  const groups: string[] = [];
+  const phrases = groupsOf(result).flatMap((group) => {
+    const oldGroup = earlier.get(keyOf(group));
+    // Both get the new name, which may have become a plural.
+    const old = oldGroup && featuresOf(before, oldGroup, groupName(group));
+    const added = featuresOf(result, group).filter((text) => !(old ? old.includes(text) : text.startsWith("no ")));
+    if (added.length > 0) groups.push(keyOf(group));
+    return added;
+  });
+  for (const group of groupsOf(before)) {
+    const isGone = !result.machines.some((machine) => keyOf(machine) === keyOf(group));
+    if (isGone && group.part !== "machine") phrases.push(groupName(group).replace("the", "no"));
+  }
+  const { zones = 1 } = result.parts;
+  if (zones !== (before.parts.zones ?? 1)) phrases.push(many(zones, "zone"));
+  return {
+    groups,
+    sentence: phrases.length > 0 ? `Now with ${list(phrases)}.` : "Now with the change, on the same machines.",
+  };
+}

@@ -28,7 +28,7 @@ const scoring = [
 const savedWork = [
   "work/!(make-samples|sources|term|unusual-clones)",
   "site/reader/!(clipboard|offline)",
-  "page/{edits,merge,restore}",
+  "page/{edits,merge,restore-original}",
   "page/state/{drafts,exercise,tabs}",
   "server/copies",
 ];

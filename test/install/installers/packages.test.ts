@@ -1,4 +1,4 @@
-/** The course's tarball, installed by yarn and for all users of a machine. Needs the npm registry. */
+/** The course's tarball, installed by yarn, by npx and for all users of a machine. Needs the npm registry. */
 // @module-tag release
 import { chmodSync, existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
@@ -18,6 +18,10 @@ describe("the course", () => {
     run(folder, "npx", "--yes", "yarn@1", "add", `file:${tarball}`);
     expectAllChapters(run(folder, "npx", "--yes", "yarn@1", "--silent", "distlab", "list", "--json"));
     expectProgramRuns(folder);
+  });
+
+  test("with npx, without an installation", () => {
+    expectAllChapters(run(temporaryFolder(), "npx", "--yes", `file:${tarball}`, "list", "--json"));
   });
 
   test("for everybody on a machine: a learner who may not write there has a folder of their own", () => {

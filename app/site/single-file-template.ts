@@ -29,7 +29,7 @@ new Response(packed.stream().pipeThrough(new DecompressionStream("gzip"))).text(
 const omitServerPlugin: Plugin = {
   name: "without-server",
   setup({ onLoad, onResolve }) {
-    onResolve({ filter: /^\.\/(?:server|own-vega)-\w+\.js$/ }, ({ path }) => ({ path, namespace: "none" }));
+    onResolve({ filter: /^\.\/(?:server|bundled-vega)-\w+\.js$/ }, ({ path }) => ({ path, namespace: "none" }));
     onLoad({ filter: /./, namespace: "none" }, () => ({ contents: "export {};" }));
   },
 };

@@ -239,7 +239,7 @@ async function showOutcomes(page: Page): Promise<void> {
 const missing = `(async () => {
   const list = await (await fetch(document.querySelector('meta[name="distlab-site"]').content)).json();
   const all = [...Object.values(list.files), ...list.page, location.pathname];
-  const wanted = all.filter((name) => !/pglite|initdb|own-vega|one-file/.test(name));
+  const wanted = all.filter((name) => !/pglite|initdb|bundled-vega|one-file/.test(name));
   const kept = await Promise.all(wanted.map((name) => caches.match(name)));
   return kept.filter((one) => one === undefined).length;
 })()`;

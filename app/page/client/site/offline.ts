@@ -3,7 +3,7 @@ import type { SiteManifest } from "../../../site/formats";
 import { fileListAddress, siteCourse, siteFileList } from "./site";
 
 /** Large files that only a few cells, or only a page on a server, need. They are cached on first use. */
-const rarelyNeededPattern = /pglite|initdb|own-vega|one-file/;
+const rarelyNeededPattern = /pglite|initdb|bundled-vega|one-file/;
 
 /** All files of the site, starting with those that the open chapter needs offline. */
 async function filesInOrder(): Promise<readonly string[]> {

@@ -11,7 +11,7 @@ import { parseLinkAddress } from "../../model/link-address";
 import { readNotebook } from "../../../notebook/notebook";
 import { parseFailurePageName, galleryId } from "../../../course/notebook-ids";
 import { shareLink } from "./copy-link";
-import { linkedCourseCell, openLinkedCode, type LinkedCode } from "./cells-from-link";
+import { linkedCourseCell, openLinkedCode, type LinkedCode } from "./linked-cells";
 import type { WhatIf } from "../running/what-if";
 import type { Notice } from "../chapter/chapter-context";
 import { isObject } from "../../../notebook/json";

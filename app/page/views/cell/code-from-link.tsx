@@ -7,7 +7,7 @@ import { MimeBundleOutput, OutputArea, type OutputContext } from "../../output/o
 import { currentHash } from "../../state/navigation/address";
 import { removeLinkFromUrl, route } from "../../state/navigation/route";
 import { formatRunDuration, type OpenChapter } from "../../state/chapter/chapter";
-import type { LinkedCode } from "../../state/sharing/cells-from-link";
+import type { LinkedCode } from "../../state/sharing/linked-cells";
 import { DiffView } from "../common/diff-view";
 import { Icon } from "../common/icons";
 import { withClipboard } from "../../state/sharing/clipboard";
@@ -23,7 +23,7 @@ export function useLinkedCode(chapter: OpenChapter): readonly [LinkedCode | null
     const link = parseLinkAddress(currentHash());
     if (link?.kind !== "code") return;
     const open = async (): Promise<LinkedCode> =>
-      (await import("../../state/sharing/cells-from-link")).openLinkedCode(chapter.id, link);
+      (await import("../../state/sharing/linked-cells")).openLinkedCode(chapter.id, link);
     open().then(setCode, (error: unknown) =>
       chapter.notify(`The code in this link cannot be shown: ${reasonOf(error)}.`),
     );

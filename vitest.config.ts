@@ -23,7 +23,7 @@ const scoring = [
   "class/{batch-scores,contents,feedback,formats,frequent-mistakes,scores,similar,written-points}",
   "class/roster/*",
   "class/submissions/{cells,from-a-site,names,read,support-files,times}",
-  "labs/{earned-points,verdicts}",
+  "labs/{earned-points,judge,verdicts}",
 ];
 const savedWork = [
   "work/!(make-samples|sources|term|unusual-clones)",
@@ -31,6 +31,7 @@ const savedWork = [
   "page/{edits,merge,restore-original}",
   "page/state/{drafts,exercise,tabs}",
   "server/copies",
+  "kernel/kernelspec",
 ];
 
 const suites: Record<string, Suite> = {

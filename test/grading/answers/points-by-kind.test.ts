@@ -4,6 +4,7 @@ import { always, grading, type AnyProtocol } from "distlab";
 import { assignmentNotebook } from "../../../app/grade/nbgrader-assignments";
 import { autograder } from "../../../app/grade/portable/classroom50";
 import { gradescopeFiles } from "../../../app/grade/portable/gradescope";
+import { coreOf } from "../../../lib/grade/processes/messages";
 import { judgeLab, type StartJudge } from "../../../lib/grade/processes/parallel-lab-judging";
 import { challenges } from "../../../lib/labs/challenges/judge";
 import { costOf } from "../../../lib/service/price-list";
@@ -135,6 +136,29 @@ test.each([
     const report = await judgeLab(start, outline, { firstStage }, ({ results }) => results);
     expect(grading.exerciseResult(outline, report.results).score).toBe(points);
   }
+});
+
+test.each(["fails", "kills its core"])("of a lab's shared runs, only those before one that %s count", async (how) => {
+  const outline = { ...lab, checks: lab.checks.map((check) => ({ ...check, partCounts: [100, 100] as const })) };
+  const partsOf = (stage: number): string[] => Array.from({ length: 100 }, (_, index) => `${stage}/${index}`);
+  const empty = { results: [], problems: [], printed: [], unfinished: [] };
+  const taken: unknown[] = [];
+  const start: StartJudge = async ({ share, fromStage = 1, finished }, { onPart }) => {
+    if (share === undefined) {
+      taken.push(finished);
+      return { ...empty, results: [labResult([4, 1, 4]).checks[fromStage - 1]!] };
+    }
+    for (const stage of share.stages)
+      for (const [index, part] of partsOf(stage).entries()) {
+        if (coreOf(stage, index, share.cores) !== share.core) continue;
+        if (part === "2/41") return how === "fails" ? empty : Promise.reject(new Error("killed"));
+        onPart!(stage, index, part);
+      }
+    return empty;
+  };
+  const report = await judgeLab(start, outline, { cores: 2 }, ({ results }) => results);
+  expect(taken).toEqual([partsOf(1), partsOf(2).slice(0, 41)]);
+  expect(grading.exerciseResult(outline, report.results).score).toBe(5);
 });
 
 test("nbgrader's graded cell is locked, and is worth the exercise's points", () => {

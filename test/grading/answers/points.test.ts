@@ -1,14 +1,25 @@
-/** How checks become points: in a notebook's grading cell, and in stages. */
-import { grading } from "distlab";
-import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { bestReading, upToStage } from "../../../lib/grade/score";
+/** How checks become points, in a notebook's grading cell and in stages, and which answers the capstone takes. */
+import { createRequire } from "node:module";
+import { capstone, grading } from "distlab";
+import { afterEach, describe, expect, test, vi } from "vitest";
+import { answerSource } from "../../../app/kernel/runtime/answer-source";
+import { learnersAnswer } from "../../../lib/grade/loader";
+import { graderParts } from "../../../lib/grade/platform";
+import { bestReading, unjudgedNotice, upToStage } from "../../../lib/grade/score";
 import { stageResults } from "../../../lib/grade/stages";
 import { stamp } from "../../../solutions/07-clocks/lamport";
 import { lab, labResult } from "../class/small-lab";
+import { handedIn, id as taggedId, notebookOf } from "../class/submissions/class";
+
+// The build's modules call each other through these objects, which `vi.mock` does not reach.
+const load = createRequire(import.meta.url);
+const checker = load("../../../lib/dist/grade/check-file.js") as { checkFile: typeof grading.checkFile };
+const loader = load("../../../lib/dist/grade/loader.js") as { courseRoot: typeof grading.courseRoot };
+
+afterEach(() => void vi.restoreAllMocks());
 
 test("a notebook's grading cell gives partial credit", () => {
-  const log = vi.spyOn(console, "log").mockImplementation(() => {});
-  onTestFinished(() => log.mockRestore());
+  vi.spyOn(console, "log").mockImplementation(() => {});
   expect(grading.points("07-clocks/lamport", { stamp, compare: () => 0 })).toBe(8);
 });
 
@@ -47,4 +58,59 @@ test.each([
 ])("a second reading of a notebook does not count if it %s", async (_why, first) => {
   const answer = { source: "first", fallbacks: [{ source: "second", taken: "cell 2" }] };
   expect((await bestReading(answer, first, async () => labResult([4, 1]))).result).toBe(first);
+});
+
+describe("notebookPoints", () => {
+  /** Grades a notebook with two readings, which get these results. */
+  async function graded(first: grading.ExerciseResult, second: grading.ExerciseResult) {
+    const log = vi.spyOn(console, "log").mockImplementation(() => {});
+    const answer = { source: "first", notes: [], fallbacks: [{ source: "second", taken: "cell 2" }] };
+    vi.stubGlobal(Symbol.for("distlab.answerSource"), async () => answer);
+    vi.spyOn(checker, "checkFile").mockImplementation(async ({ source }) => (source === "first" ? first : second));
+    const points = await grading.notebookPoints("07-clocks/lamport", { timeMsMax: 1500 });
+    return { points, printed: log.mock.calls.join("\n") };
+  }
+
+  test("gives the points of the best reading", async () => {
+    const { points, printed } = await graded(labResult([1]), labResult([4, 1]));
+    expect(points).toBe(5);
+    expect(printed).not.toContain(unjudgedNotice);
+  });
+
+  test("begins with the notice that nbgrader looks for, if its time limit leaves the answer unjudged", async () => {
+    const { points, printed } = await graded(labResult([4], { unjudged: true }), labResult([1]));
+    expect(checker.checkFile).toHaveBeenCalledWith(expect.objectContaining({ timeMsMax: 1500 }));
+    expect(points).toBe(4);
+    expect(printed.indexOf(unjudgedNotice)).toBe(0);
+  });
+
+  test.each([
+    ["autograde", "const answer = 1;"],
+    [undefined, ""],
+  ])("reads the saved notebook only under nbgrader (NBGRADER_EXECUTION: %s)", (execution, source) => {
+    vi.stubEnv("NBGRADER_EXECUTION", execution);
+    const folder = process.cwd();
+    process.chdir(handedIn({ "05-two-generals.ipynb": notebookOf("const answer = 1;") }));
+    try {
+      expect(answerSource({ id: taggedId, names: ["answer"], stubOf: () => undefined }, []).source).toBe(source);
+    } finally {
+      process.chdir(folder);
+    }
+  });
+});
+
+test("the capstone takes an answer with all points, or else the solution, or else the library's code", async () => {
+  const ring = "09-sharding/hash-ring";
+  const vote = "14-raft-election/request-vote";
+  const root = handedIn({ [`solutions/${ring}.ts`]: "", [`solutions/${vote}.ts`]: "" });
+  const passing = learnersAnswer(root, ring);
+  vi.spyOn(loader, "courseRoot").mockReturnValue(root);
+  vi.spyOn(checker, "checkFile").mockImplementation(async ({ path }) => labResult([4, 4, path === passing ? 4 : 3]));
+  const loadAnswer = vi.spyOn(graderParts(), "answerModule").mockResolvedValue({});
+  expect((await capstone()).parts.slice(0, 3)).toMatchObject([
+    { whose: "yours", score: "12 of 12" },
+    { whose: "the solution", score: "11 of 12" },
+    { whose: "the library", score: "11 of 12" },
+  ]);
+  expect(loadAnswer.mock.calls.map(([, path]) => path)).toEqual([passing, grading.exerciseFiles(root, vote).solution]);
 });

@@ -17,8 +17,9 @@ let line: ReturnType<typeof commandLine>;
 
 vi.mock("distlab", async (original) => {
   const library = await original<{ grading: typeof grading }>();
-  const checkFile = async ({ isQuick }: grading.CheckFileOptions) => ({
+  const checkFile = async ({ id: checkedId, isQuick }: grading.CheckFileOptions) => ({
     ...labResult([4, 1], hasStages && isQuick ? { isQuick } : {}),
+    id: checkedId,
     caseCode: "",
   });
   return { ...library, grading: { ...library.grading, loadExercise: () => lab, checkFile } };
@@ -53,6 +54,18 @@ test("distlab check adds up a chapter's exercises, and fails unless they pass", 
   const { out, exitCode } = await line.type("check", "01", "--json", "--thorough");
   expect(JSON.parse(out)).toMatchObject({ score: 10, maxScore: 24 });
   expect(exitCode).toBe(1);
+});
+
+test.each([
+  ["is not checked with its chapter", ["01"], 1],
+  ["adds nothing to the total of the others", ["01", "two"], 2],
+  ["has a total if it is checked alone", ["two"], 1],
+])("an optional exercise %s", async (_claim, names, count) => {
+  const metadata = { distlab: { id: "01-a", exerciseFacts: { two: { optional: true } } } };
+  write(line.root, { "notebooks/01-a.ipynb": JSON.stringify({ nbformat: 4, cells: [], metadata }) });
+  const report = JSON.parse((await line.type("check", ...names, "--json", "--thorough")).out);
+  expect(report.exercises).toHaveLength(count);
+  expect(report).toMatchObject({ score: 5, maxScore: 12 });
 });
 
 test("the page records a lab's points only in a thorough check", async () => {

@@ -123,17 +123,18 @@ describe("long faults", () => {
     expect(underLongFaults(pay)).toMatchObject({ passed: true });
   });
 
-  test.each([3000, 60_000, 7_200_000])("outlast a timeout of %i ms, and the report shows it", (ms) => {
-    const refund = (node: SequentialNode) => node.within(ms, pay(node));
-    expect(judged({}, serving(refund)).passed).toBe(true);
-    const text = textOf(underLongFaults(refund));
-    expect(text).toMatch(
-      /pay from A to bank is lost \(\d+ times.*timeout of .* for pay to bank expires.*never sends this pay to bank/,
-    );
-    expect(text).toMatch(/Found by: a refund: when A sends pay to bank, /);
-  });
+  for (const ms of [3000, 60_000, 7_200_000])
+    test(`outlast a timeout of ${ms} ms, and the report shows it`, { tags: ms < 7_200_000 ? ["long"] : [] }, () => {
+      const refund = (node: SequentialNode) => node.within(ms, pay(node));
+      expect(judged({}, serving(refund)).passed).toBe(true);
+      const text = textOf(underLongFaults(refund));
+      expect(text).toMatch(
+        /pay from A to bank is lost \(\d+ times.*timeout of .* for pay to bank expires.*never sends this pay to bank/,
+      );
+      expect(text).toMatch(/Found by: a refund: when A sends pay to bank, /);
+    });
 
-  test("outlast thirty tries", () => {
+  test("outlast thirty tries", { tags: "long" }, () => {
     const { message } = underLongFaults(function* (node) {
       for (let tries = 0; tries < 30 && (yield* node.within(300, pay(node), "late")) === "late"; tries++);
     });
@@ -172,7 +173,7 @@ describe("long faults", () => {
     expect(underLongFaults(pay).note ?? "").not.toContain("long faults");
   });
 
-  test("show a server that is still waiting at the deadline as such", () => {
+  test("show a server that is still waiting at the deadline as such", { tags: "long" }, () => {
     const patient = serving(function* (node) {
       while ((yield* node.within(300, pay(node), "late")) === "late") yield* node.sleep(100_000_000);
     });
@@ -186,7 +187,7 @@ describe("long faults", () => {
   });
 });
 
-describe("a report", () => {
+describe("a report", { tags: "long" }, () => {
   test("names a reply by its result, and shows the last of several requests", () => {
     const bank = service({ state: { keys: [] }, durable: false, requests: { pay: () => "refused" } });
     const fiveTries = serving(function* (node) {
@@ -235,4 +236,22 @@ describe("a report", () => {
     });
     expect(textOf(judged({}, forgetful))).toMatch(/bank.pay\(…\) was created but not run.*Broken rule/);
   });
+});
+
+test("a core reports only runs that pass, and the judge plays those that no core has reported", () => {
+  const lab = labOf({});
+  const right = grading.directAnswer({ server: serving(pay) });
+  const wrong = grading.directAnswer({
+    server: serving(function* (node) {
+      yield* node.sleep(1);
+    }),
+  });
+  const partOf = (answer: grading.Answer, index: number) =>
+    lab.checks[0]!.parts!(answer, { seedOffset: 0, exports: lab.exports })(index);
+  expect(partOf(wrong, 1)).toBeUndefined();
+  const passes = [0, 1, 2, 3, 4].map((index) => partOf(right, index)!);
+  const pointsAfter = (count: number): number =>
+    grading.runChecks(lab, wrong, { drawings: "none", finished: passes.slice(0, count) })[0]!.points;
+  expect(pointsAfter(4)).toBe(0);
+  expect(pointsAfter(5)).toBe(1);
 });

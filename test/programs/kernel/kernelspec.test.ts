@@ -94,6 +94,24 @@ describe("installing", () => {
     expect(readFileSync(join(dir, "kernels/tslab/logo-64x64.png"), "utf8")).toBe("logo");
   });
 
+  test("keeps the backup of an earlier foreign kernel, and removing brings the last one back", () => {
+    for (const name of ["first", "second"]) {
+      putForeign(JSON.stringify({ argv: [name] }));
+      installKernelspec({ dir });
+    }
+    removeKernelspec({ dir });
+    expect(readSpec()["argv"]).toEqual(["second"]);
+    const specs = readdirSync(dir, { recursive: true, encoding: "utf8" }).filter((path) => path.endsWith(".json"));
+    expect(specs.map((path) => readFileSync(join(dir, path), "utf8"))).toContain('{"argv":["first"]}');
+  });
+
+  test("keeps the environment variables that a person has added", () => {
+    installKernelspec({ dir });
+    writeFileSync(specPath(), JSON.stringify({ ...readSpec(), env: { MINE: "1" } }));
+    installKernelspec({ dir });
+    expect(readSpec()["env"]).toEqual({ MINE: "1" });
+  });
+
   test("keeps even a foreign kernel that cannot be read", () => {
     putForeign("{ broken");
     installKernelspec({ dir });

@@ -1,26 +1,35 @@
 /** Each command and each request of the page that could replace or delete a person's file keeps it, or backs it up. */
-import { existsSync, readFileSync, utimesSync } from "node:fs";
+import { existsSync, readFileSync, symlinkSync, utimesSync } from "node:fs";
 import { join } from "node:path";
-import { beforeEach, describe, expect, test } from "vitest";
+import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
+import { Workspace } from "../../../app/author/chapter-files";
+import { copyStub } from "../../../app/author/exercises";
+import { readDraft, refreshText, saveDraft } from "../../../app/author/merge-edits";
+import { removeSolutions } from "../../../app/cli/site/write";
 import { writeNotebook } from "../../../app/cli/user-file/notebook";
 import { Checkout } from "../../../app/course/git";
+import { linkLibrary } from "../../../app/course/library-symlink";
 import { writeHandout } from "../../../app/grade/portable/handout";
+import { fromText } from "../../../app/notebook/text-form";
 import { Contents } from "../../../app/server/contents";
 import { CoursePaths } from "../../../app/server/paths";
 import { prepareAnswers } from "../../../app/work/disk/answers";
 import { ChapterCopies } from "../../../app/work/disk/chapter-copies";
+import { chapterDigestsOf } from "../../../app/work/disk/chapter-file";
 import { backUpContent, digest, listFilesBelow, removeTemporaryFiles } from "../../../app/work/disk/files";
 import { openLearnersWork } from "../../../app/work/disk/grader";
 import { replaceHandoutFiles } from "../../../app/work/disk/handout-files";
 import { importLearnerWork } from "../../../app/work/disk/import-work";
 import { backUpAndReadOriginal } from "../../../app/work/disk/original-chapter";
 import { replaceFile } from "../../../app/work/disk/safe-overwrite";
-import { updateCourse } from "../../../app/work/disk/unfinished-update";
+import { repair, updateCourse } from "../../../app/work/disk/unfinished-update";
 import { unpackWork } from "../../../app/work/disk/unpack-work";
 import { applyChanges } from "../../../app/work/disk/update/apply";
+import { writeJournal } from "../../../app/work/disk/update/journal";
 import { compareWithSource, restoreFiles } from "../../../app/work/disk/update/remaining-differences";
 import { baseOf } from "../../../app/work/disk/update/merge-file";
 import { unmergeable } from "../../../app/work/disk/update/protect-partner-work";
+import { fetchIntoClone } from "../../../app/work/disk/update/update-clone";
 import { commandLine, FakeKernel } from "../cli/fakes";
 import { git, write as writeAt } from "./term/teacher";
 
@@ -192,17 +201,87 @@ describe("an update", () => {
     expect(await backups("copy")).toEqual(["staged"]);
   });
 
+  test("merges metadata that both sides edited, and backs up a value that loses to the course's", async () => {
+    const notebook = JSON.parse(read(chapter)!);
+    const withPlan = (title: string, weeks: readonly object[]): string =>
+      JSON.stringify({ ...notebook, metadata: { ...notebook.metadata, plan: { title, weeks } } });
+    const mine = withPlan("mine", [{ id: "mine" }]);
+    write(chapter, mine);
+    const base = baseOf(bytesOf(withPlan("old", [])));
+    const content = bytesOf(withPlan("new", [{ id: "new" }]));
+    await applyChanges(line.root, [{ path: chapter, base, content, mode: 0o644 }], say);
+    expect(JSON.parse(read(chapter)!).metadata.plan).toEqual({ title: "new", weeks: [{ id: "new" }, { id: "mine" }] });
+    expect(await backups()).toEqual([mine]);
+  });
+
+  test("after a force-push removes only unedited files, and merges an edited one when it returns", async () => {
+    commit({ "a.md": "old" });
+    const withdrawn = commit({ "exam.md": "questions", "plan.md": "1\n2\n3\n" });
+    git(line.root, "clone", "-q", ".", "copy");
+    write("copy/plan.md", "mine\n2\n3\n");
+    git(line.root, "reset", "-q", "--hard", "HEAD^");
+    await updateCourse(at("copy"), null, say);
+    expect(read("copy/exam.md")).toBeNull();
+    expect(read("copy/plan.md")).toBe("mine\n2\n3\n");
+    expect(git(at("copy"), "rev-parse", `refs/distlab/before-${withdrawn.slice(0, 8)}`)).toBe(withdrawn);
+    commit({ "plan.md": "1\n2\nnew\n" });
+    await updateCourse(at("copy"), null, say);
+    expect(read("copy/plan.md")).toBe("mine\n2\nnew\n");
+  });
+
+  test("merges a chapter by its digests if a force-push has removed its base", async () => {
+    const old = read(chapter)!;
+    const notebook = JSON.parse(old);
+    notebook.cells.push({ id: "note", cell_type: "markdown", metadata: {}, source: "mine" });
+    write(chapter, JSON.stringify(notebook));
+    const base = { version: "gone", cells: chapterDigestsOf(Buffer.from(old)).cells };
+    const content = bytesOf(old.replace("print 1", "print 2"));
+    await applyChanges(line.root, [{ path: chapter, base, content, mode: 0o644 }], say);
+    expect(JSON.parse(read(chapter)!).cells).toMatchObject([{ source: ["print 2"] }, { id: "note" }]);
+  });
+
+  test("keeps the work from a fork when the source becomes the course", async () => {
+    commit({ [answer]: "stub", [`test/${answer}`]: "stub", "notes.md": "old" });
+    git(line.root, "clone", "-q", ".", "fork");
+    for (const path of [answer, "notes.md"]) write(`fork/${path}`, "mine");
+    git(at("fork"), "commit", "-qam", "My work");
+    git(line.root, "clone", "-q", "fork", "copy");
+    git(at("copy"), "remote", "set-url", "origin", line.root);
+    commit({ "news.md": "new" });
+    await updateCourse(at("copy"), { address: line.root, namedBy: "person" }, say);
+    expect([answer, "notes.md", "news.md"].map((path) => read(`copy/${path}`))).toEqual(["mine", "mine", "new"]);
+  });
+
+  test("that was cut off is finished, and keeps an answer that was written since", async () => {
+    const log = vi.spyOn(console, "error").mockImplementation(say);
+    onTestFinished(() => log.mockRestore());
+    const paths = [answer, `test/${answer}`, "lib/a.ts"];
+    commit(Object.fromEntries(paths.map((path) => [path, "old"])));
+    git(line.root, "clone", "-q", ".", "copy");
+    const newest = commit(Object.fromEntries(paths.map((path) => [path, "new"])));
+    await writeJournal(at("copy"), await fetchIntoClone(at("copy"), null));
+    const halfWritten = "copy/lib/.distlab-0123456789ab.tmp";
+    write(halfWritten, "ne");
+    write(`copy/test/${answer}`, "new");
+    write(`copy/${answer}`, "mine");
+    await repair(at("copy"));
+    expect(paths.map((path) => read(`copy/${path}`))).toEqual(["mine", "new", "new"]);
+    expect(git(at("copy"), "rev-parse", "HEAD")).toBe(newest);
+    expect(read(halfWritten)).toBeNull();
+    expect(read("copy/.distlab/update/journal.json")).toBeNull();
+  });
+
   test("that an earlier release left unfinished loses neither the moved answer nor a later one", async () => {
     const from = commit({ [answer]: "stub" });
-    const repair = async (): Promise<void> => {
+    const repairOlder = async (): Promise<void> => {
       write(`.distlab/update/files/${answer}`, "moved");
       write(".distlab/update/journal.json", JSON.stringify({ pid: process.pid, from, to: from, moved: [answer] }));
       await expect(updateCourse(line.root, at("nowhere"), say)).rejects.toThrow("could not be updated");
     };
-    await repair();
+    await repairOlder();
     expect(read(answer)).toBe("moved");
     write(answer, "later");
-    await repair();
+    await repairOlder();
     expect(read(answer)).toBe("later");
     expect(await backups()).toEqual(["moved"]);
   });
@@ -415,5 +494,67 @@ describe("a folder with a person's file", () => {
 
   test("gets no handout", async () => {
     await expect(writeHandout(line.root, at("mine"))).rejects.toThrow("is not empty");
+  });
+});
+
+test("a site without solutions loses only the earlier files that may have some", async () => {
+  const part = (name: string): string => `parts/${name}-0123456789.json`;
+  const current = ["parts/02-b-abcdef0123.json", "parts/course-abcdef0123.json"];
+  const stems = ["course", "solutions", "summaries", "01-a-exercises", "01-a", "01-a-cells", "02-b"];
+  const kept = [...current, part("03-c"), part("list"), "parts/solutions.json", "02-b.html", "03-c.html"];
+  const all = [...kept, ...stems.map(part), "01-a.html"];
+  for (const path of all) write(path, "{}");
+  for (const name of ["01-a", "02-b"]) write(part(name), '{"answers":[]}');
+  await removeSolutions(line.root, current);
+  expect(all.filter((path) => read(path) !== null)).toEqual(kept);
+});
+
+test.each([
+  ["replaces a link to another course's", "other/lib", "mine", "course"],
+  ["leaves an installed package of its name", "packages/distlab", "mine", "other"],
+  ["leaves packages that are shared with another copy", "other/lib", "shared", "other"],
+])("the link to the library %s", (_claim, target, owner, expected) => {
+  write("lib/index.js", "course");
+  write(`${target}/index.js`, "other");
+  write("mine/.distlab/progress.json", "{}");
+  write(`${owner}/node_modules/.package-lock.json`, "{}");
+  symlinkSync(at(target), at(`${owner}/node_modules/distlab`), "junction");
+  if (owner === "shared") symlinkSync(at("shared/node_modules"), at("mine/node_modules"), "junction");
+  linkLibrary({ course: line.root, learner: at("mine") });
+  expect(read("mine/node_modules/distlab/index.js")).toBe(expected);
+});
+
+describe("npm run author", () => {
+  const text = ".distlab/author/01-a.txt";
+  const workspace = (): Workspace => new Workspace(line.root, "01-a", say);
+  const copies = (): ChapterCopies => new ChapterCopies(folders());
+  const edit = (path: string): void => write(path, read(path)!.replace("print 1", "print 2"));
+  beforeEach(() => refreshText(workspace(), fromText(chapters["01-a"])));
+
+  test.each([
+    ["the notebook that it replaces", text, "print 1"],
+    ["the text that it replaces", chapter, "print 1"],
+    ["the page's copy", `.distlab/${chapter}`, '"print 2"'],
+  ])("backs up %s", async (_what, edited, backedUp) => {
+    await copies().ensureCopy("01-a.ipynb");
+    edit(edited);
+    await saveDraft(workspace(), copies(), await readDraft(workspace(), copies()));
+    for (const path of [text, chapter]) expect(read(path)).toContain("print 2");
+    expect((await backups()).join()).toContain(backedUp);
+  });
+
+  test.each([text, chapter])("keeps %s if it was saved meanwhile", async (path) => {
+    const draft = await readDraft(workspace(), copies(), false);
+    edit(path);
+    await expect(saveDraft(workspace(), copies(), draft)).rejects.toThrow("was saved while this command ran");
+    expect(read(path)).toContain("print 2");
+  });
+
+  test("copies no stub over an answer", async () => {
+    write(`test/${answer}`, "stub");
+    await copyStub(workspace(), "01-a/one");
+    write(answer, "mine");
+    await expect(copyStub(workspace(), "01-a/one")).rejects.toThrow("npx distlab reset 01-a/one");
+    expect(read(answer)).toBe("mine");
   });
 });

@@ -32,6 +32,7 @@ const wordsOf = ({ submissions, remarks }: ClassSubmissions): string =>
   [...remarks, ...submissions.flatMap((one) => [...one.problems, ...one.remarks])].join("\n");
 
 const file = "find-disagreement.ts";
+const draft = "function findDisagreement() { return [7]; }";
 
 test.each<[string, Files, string, RegExp]>([
   [
@@ -124,6 +125,12 @@ test.each<[string, Files, string, RegExp]>([
     /nothing tells which is newer/,
   ],
   ["the same text twice", { [file]: right, [`more/${file}`]: right }, "right", /has the same text/],
+  [
+    "a file before a draft outside the tagged cell",
+    { [file]: half, "05.ipynb": notebookOf(stub).replace("1 + 1", draft) },
+    "half",
+    /which has no answer in a tagged cell/,
+  ],
 ])("of several answers counts %s", async (_name, files, expected, remark) => {
   const asFolder = await read([
     handedIn(Object.fromEntries(Object.entries(files).map(([path, text]) => [`ada/${path}`, text]))),
@@ -516,6 +523,17 @@ test.each<[string, Files, number]>([
   ],
 ])("the hand-in time of %s", async (_, files, time) => {
   expect((await read([handedIn(files)])).submissions).toMatchObject([{ handedIn: time }]);
+});
+
+test("a timestamp without a full date is not used", async () => {
+  const all = await read([handedIn({ [`ada/${file}`]: right, "ada/timestamp.txt": "1 May", [`bob/${file}`]: half })]);
+  expect(wordsOf(all)).toContain("timestamp.txt was not used");
+});
+
+test("an answer that has lost its tag counts beside a tagged one of its chapter", async () => {
+  const notebook = notebookOf("const unrelated = 1;").replace(id, other).replace("1 + 1", draft);
+  const { submissions } = await read([handedIn({ "ada/05.ipynb": notebook, [`bob/${file}`]: half })], [id, other]);
+  expect(String(submissions[0]!.answers.find((answer) => answer.id === id)?.source)).toContain("return [7]");
 });
 
 test("a learner may hand in 20 archives and files of 4 MB; what is not used is named", { tags: "long" }, async () => {

@@ -98,7 +98,7 @@ test.each(Object.entries(twins))(
   },
 );
 
-test("a checker that leaves out what never returned is caught by this comparison", () => {
+test("a checker that leaves out what never returned is caught by this comparison", { tags: "long" }, () => {
   const returned = (history: readonly Operation[]) => history.filter((each) => each.returned !== undefined);
   expect(compare((history, model) => itself(returned(history), model)).disagreement).toBeDefined();
 });

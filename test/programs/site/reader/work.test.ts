@@ -101,6 +101,22 @@ test("wherever loading a file is cut short, loading it again gives each chapter 
 
 const fileOf = (files: object): string => JSON.stringify({ distlabWork: 1, files });
 
+test("an answer stays if the loaded one is just as old", async () => {
+  const reader = await newReader();
+  await reader.store.write(path, "here", at(1));
+  await reader.importWorkText(fileOf({ [path]: { text: "there", at: at(1) } }));
+  expect((await reader.store.read(path))?.text).toBe("here");
+  expect(await earlier(reader)).toEqual(["there"]);
+});
+
+test("a damaged notebook that a loaded one replaces is backed up as text", async () => {
+  const { store, importWorkText } = await newReader();
+  await store.write("notebooks/mine.ipynb", "{ mine", at(1));
+  await importWorkText(fileOf({ "notebooks/mine.ipynb": { text: "{}", at: at(2) } }));
+  const [backup] = await store.list(".distlab/kept/notebooks");
+  expect((await store.read(backup!))?.text).toBe("{ mine");
+});
+
 test("backups are not counted as loaded, a replaced answer keeps its time, and work that is in no file stays so", async () => {
   vi.setSystemTime(at(0));
   const reader = await newReader();

@@ -6,7 +6,8 @@ import type { Data } from "../../model/data";
 import { countedOnly, OutOfMemory } from "../../verify/deterministic-limits";
 import type { Answer } from "../realm/answer";
 import { AnswerError } from "../realm/answer";
-import { CallLog, withCallLog } from "../feedback/call-log";
+import { CallLog, maxRecentCalls, withCallLog } from "../feedback/call-log";
+import type { Call } from "../feedback/call-log";
 import { example } from "./kinds";
 import { isTypeError, malformedResultText, checkErrorFeedback, Wrong } from "../exercise";
 import type { Check, Exercise, FailingRun, Outcome, Setting } from "../exercise";
@@ -53,6 +54,8 @@ export interface Failure {
   readonly name: string;
   readonly outcome: CaseOutcome;
   readonly log: CallLog;
+  /** The first few calls that the answer received, if an earlier check made them. They may have left hidden state. */
+  readonly earlierCalls?: readonly Call[];
 }
 
 /** Runs the checks in order and returns their results. Never throws, whatever the answer does. */
@@ -72,11 +75,13 @@ function runInOrder(exercise: Exercise, answer: Answer, options: RunOptions): re
   const shared = { seedOffset, exports: exercise.exports, isQuick, isForPage, finished, seed };
   const failed: Check[] = [];
   let hasPassed = false;
+  let firstCalls: readonly Call[] = [];
   const verdicts = selected.flatMap((check, index) => {
     if (hasPassed && failed.some(({ name }) => name === options.verdictOf)) return [];
     if (!isBrief && failed.some(({ stage = Infinity }) => (check.stage ?? 0) > stage)) return [];
     const onProgress = startProgress(check, index, selected.length, options);
     const setting = { ...shared, onProgress, hasFailed: failed.length > 0 };
+    const earlierCalls = firstCalls;
     let isCalled = false;
     let failedLog: CallLog | undefined;
     const wrapped = withPurityChecks(answer, pureFunctionNames, {
@@ -90,6 +95,7 @@ function runInOrder(exercise: Exercise, answer: Answer, options: RunOptions): re
       );
       const [outcome, newStatus] = reviewOutcome(variant, rawOutcome, log, answer, hiddenState, brief);
       hiddenState = newStatus;
+      if (firstCalls.length === 0) firstCalls = log.first.slice(0, maxRecentCalls);
       if (outcome.passed) return runLargeCase(variant, answer, setting, (large) => (failedLog = large)) ?? outcome;
       failedLog = log.trimmed();
       return outcome;
@@ -102,16 +108,16 @@ function runInOrder(exercise: Exercise, answer: Answer, options: RunOptions): re
     hasPassed ||= outcome.passed;
     const replay = replayCellOf(exercise, check, outcome, options);
     options.onResult?.(resultOf(check, outcome, replay));
-    return [{ check, outcome, replay, tried: tryCheck, again: retryStored, failedLog: () => failedLog }];
+    return [{ check, outcome, replay, tried: tryCheck, again: retryStored, failedLog: () => failedLog, earlierCalls }];
   });
   // Small cases and (in a thorough check) stored failures run last, so that their calls cannot change a verdict.
   const outcomes = verdicts.map(
-    ({ check, outcome: original, replay, tried: tryCheck, again: retryStored, failedLog }) => {
+    ({ check, outcome: original, replay, tried: tryCheck, again: retryStored, failedLog, earlierCalls }) => {
       const smallOutcome = isBrief ? original : preferSmallCase(check, original, (one) => tryCheck(one, false));
       const log = failedLog();
       const outcome = original.passed && !isQuick ? withStoredNote(original, retryStored()) : smallOutcome;
       if (outcome !== original) options.onResult?.(resultOf(check, outcome, replay));
-      if (log !== undefined) options.onFailure?.({ name: check.name, outcome, log });
+      if (log !== undefined) options.onFailure?.({ name: check.name, outcome, log, earlierCalls });
       return { check, outcome, replay };
     },
   );

@@ -53,12 +53,15 @@ export interface Plan {
   readonly isPart: boolean;
 }
 
+type PlanBuilder = () => Plan | undefined;
+
 /**
  * The steps of a failing case; undefined if none of the answer's lines can be shown. The answer's errors are never
  * thrown.
  */
 export function caseSteps(failure: Failure, { judged, counted: instrumented }: Copies): CaseSteps | undefined {
-  for (const buildPlan of plansOf(failure, judged)) {
+  const plans = plansOf(failure, judged);
+  for (const buildPlan of [...plans, ...afterEarlierCalls(plans, failure)]) {
     const plan = ignoreErrors(buildPlan);
     if (plan === undefined) continue;
     // `inOneCheck` runs a function within one check's budget.
@@ -75,6 +78,15 @@ export function caseSteps(failure: Failure, { judged, counted: instrumented }: C
     return { kind: plan.kind, steps, opening: wrongIndex === -1 ? fallbackIndex : wrongIndex, isPart: plan.isPart };
   }
   return undefined;
+}
+
+/** The same plans after the calls of an earlier check, for an answer that fails only with the state that they left. */
+function afterEarlierCalls(plans: readonly PlanBuilder[], { outcome, earlierCalls = [] }: Failure): PlanBuilder[] {
+  if (outcome.run !== undefined || earlierCalls.length === 0) return [];
+  return plans.map((buildPlan) => () => {
+    const plan = buildPlan();
+    return plan && { ...plan, before: [...earlierCalls, ...plan.before] };
+  });
 }
 
 /** The indexes of the events that a storyboard (the key steps of a failing run) shows or attributes actions to. */
@@ -116,7 +128,7 @@ export function ignoreErrors<Result>(run: () => Result): Result | undefined {
  * Candidate plans, best first. Fallbacks are needed because a plan may run none of the answer's code (which may run
  * only before a simulation starts), or may lack earlier calls that it depends on.
  */
-export function plansOf({ outcome, log }: Failure, judged: JudgedAnswer): readonly (() => Plan | undefined)[] {
+export function plansOf({ outcome, log }: Failure, judged: JudgedAnswer): readonly PlanBuilder[] {
   const { run, case: reportedCase, message } = outcome;
   // `from` indexes the latest assertion's first call. `first` and `recent` are the check's first and last calls.
   const { calls: allCalls = [], from, first, recent } = log;
@@ -142,7 +154,7 @@ export function plansOf({ outcome, log }: Failure, judged: JudgedAnswer): readon
     return { ...callsPlan(shownCalls, undefined, outcome), before: setupCalls, kind: "sample" };
   };
   const callsToFailure = allCalls.slice(0, allCalls.indexOf(failedCall!) + 1);
-  const plans: readonly (() => Plan | undefined)[] = [
+  const plans: readonly PlanBuilder[] = [
     () => run && judged.inOneCheck!(() => runPlan(run.traced, storyEvents(outcome))),
     // "retold": the calls that the check itself reported as its case.
     () => reportedCase && { ...callsPlan(reportedCase.calls, reportedCase.mark, outcome), kind: "retold" },

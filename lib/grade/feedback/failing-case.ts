@@ -48,8 +48,10 @@ export function withCase(outcome: Outcome, log: CallLog, hiddenState: HiddenStat
   // If the answer may have hidden state, replaying in the judged copy could change the verdicts of later checks.
   const copyKind = hiddenState === "not seen" ? "any" : "fresh";
   if (outcome.run !== undefined) return outcome;
-  if (outcome.calls !== undefined)
-    return dependsOnEarlierCalls(log) ? { ...outcome, note: orderDependenceNote } : outcome;
+  if (outcome.calls !== undefined) {
+    const dependsOnOrder = dependsOnEarlierCalls(log) || (isStateless && dependsOnEarlierChecks(log));
+    return dependsOnOrder ? { ...outcome, note: orderDependenceNote } : outcome;
+  }
   if (log.run !== undefined)
     return { ...statesNote(log.run, log.run.states), ...outcome, run: toFailingSimulation(log.run, outcome.message) };
   const allCalls = failingCalls(log, maxCaseCalls);

@@ -17,8 +17,7 @@ import type { WrongAnswer } from "../../grading/answers/mistakes";
 const draw = Number(process.env["DISTLAB_DRAW"] ?? 30);
 const clicksMost = 6;
 
-const checked = ({ id, source }: WrongAnswer, only?: string) =>
-  grading.checkFile({ root, id, source, types: false, lines: true, ...(only ? { only } : {}) });
+const checked = ({ id, source }: WrongAnswer) => grading.checkFile({ root, id, source, types: false, lines: true });
 
 /** Whether nothing hides an element, and it is in the window. */
 const isOnScreen = (line: Locator): Promise<boolean> =>
@@ -110,6 +109,6 @@ test("of ten wrong answers, nine show the step and the line of their mistake wit
 
 test.each(exercisesWithCode())("a wrong answer to %s gets its lines", async (id) => {
   const wrong = createRandom(draw).pick(wrongAnswersTo(id));
-  const { checks } = await checked(wrong, wrong.caughtBy);
+  const { checks } = await checked(wrong);
   expect(checks.find(({ name }) => name === wrong.caughtBy)!.stepped, wrong.name).toBeDefined();
 });

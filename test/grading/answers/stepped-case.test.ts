@@ -31,6 +31,16 @@ const silent = `export function receive(state, request, client, out) {
   out.send(client, { kind: "Reply", id: request.id, result: state.rows.length });
 }`;
 
+test("an answer that fails only after an earlier check's calls gets its lines, and is told so", async () => {
+  const id = "03-building-blocks/two-choices";
+  const { source } = readMutant(root, id, "remembers-count");
+  const { checks } = await grading.checkFile({ root, id, source, types: false, lines: true });
+  const { stepped, note } = checks[1]!;
+  expect(note).toMatch(/^This result occurs only after other calls/);
+  const remembering = source.split("\n").findIndex((line) => line.includes("known ||=")) + 1;
+  expect(linesIn(stepped!).flat()).toContain(remembering);
+});
+
 describe("a handler", () => {
   test("has the calls of an example as its steps, and opens at the wrong one", async () => {
     const found = (await caseOf(receiver, 1, silent))!;

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { spaceTime } from "../../../lib/draw/space-time";
 import { election } from "../../library/draw/scenes";
 import { makeCourse, shown } from "../support/course";
-import { expectOnce, newContext, open, poll } from "../support/harness";
+import { cellOf, expectOnce, newContext, open, poll, scrollTo } from "../support/harness";
 import { keepsWork } from "../support/place";
 import { browser, server, useCourse } from "../support/session";
 
@@ -27,7 +27,47 @@ const asked = [
   { id: "answer", type: "markdown" as const, source: "The hidden result" },
 ];
 
-useCourse(() => makeCourse([{ id: "01-a-long-chapter", cells: [...cells, ...asked] }], {}));
+const chartCell = {
+  id: "chart",
+  source: "1",
+  outputs: [
+    shown({
+      "application/vnd.vegalite.v5+json": { mark: "point", data: { values: [{}] }, height: 300 },
+      "text/plain": "A chart",
+    }),
+  ],
+};
+const paragraphs = Array.from({ length: 80 }, (_, index) => ({
+  id: `text-${index}`,
+  type: "markdown" as const,
+  source: "Text",
+}));
+
+useCourse(() =>
+  makeCourse(
+    [
+      { id: "01-a-long-chapter", cells: [...cells, ...asked] },
+      { id: "02-a-chart", cells: [chartCell, ...paragraphs] },
+    ],
+    {},
+  ),
+);
+
+test("the text stays in place when a chart above it is drawn", { tags: "sample" }, async () => {
+  const context = await newContext(browser, server);
+  let allow = (): void => {};
+  const isAllowed = new Promise<void>((resolve) => (allow = resolve));
+  await context.route(/\/bundled-vega-\w+\.js/, (route) => isAllowed.then(() => route.continue()));
+  const { page } = await open(context, server, "02-a-chart");
+  const paragraph = cellOf(page, "text-40");
+  await scrollTo(paragraph);
+  const before = (await paragraph.boundingBox())!.y;
+  expectOnce(await page.locator(".chart-place svg").count()).toBe(0);
+  allow();
+  await page.locator(".chart-place:not(.unseen) svg").waitFor();
+  expectOnce(Math.abs((await paragraph.boundingBox())!.y - before)).toBeLessThan(1);
+  await context.close();
+});
 
 const heightOf = "Math.round(document.querySelector('.cells').getBoundingClientRect().height)";
 

@@ -19,21 +19,19 @@ test("Run all of a chapter: every cell ends well, and nothing goes wrong in the 
 
 // With the course's server, editing/chapter.test.ts tests the same on a small notebook.
 if (!hasServer) {
-  describe("in the chapter on elections", () => {
-    test("figure 16 is drawn as a chart", async () => {
-      const { page } = await open(context, server, election);
-      // Without its output, folded code is one line, which has no Run button.
-      await cellOf(page, "figure-16")
-        .getByRole("button", { name: /Crash the leader/ })
-        .click();
-      await run(page, "figure-16");
-      await cellOf(page, "figure-16").locator(".chart-place svg").waitFor();
-      const lines = cellOf(page, "figure-16").locator(".chart-place svg .mark-line path[stroke]");
-      // Four lines are drawn, one for each range of timeouts, over the width of the plot.
-      const widths = await lines.evaluateAll((paths) => paths.map((path) => path.getBoundingClientRect().width));
-      expect(widths.filter((width) => width > 5).length).toBeGreaterThanOrEqual(4);
-    });
+  test("a folded cell is opened and run, and its chart is drawn", async () => {
+    const { page } = await open(context, server, "05-two-generals");
+    const cell = cellOf(page, "thousand-afternoons");
+    // Without its output, folded code is one line, which has no Run button.
+    await cell.getByRole("button", { name: /Count the Bobs/ }).click();
+    await run(page, "thousand-afternoons");
+    await cell.locator(".chart-place:not(.unseen) svg").waitFor();
+    const bars = cell.locator(".chart-place svg .mark-rect.role-mark path");
+    const heights = await bars.evaluateAll((paths) => paths.map((path) => path.getBoundingClientRect().height));
+    expect(heights.filter((height) => height > 5).length).toBeGreaterThanOrEqual(2);
+  });
 
+  describe("in the chapter on elections", () => {
     test("the first election is played forward and back", async () => {
       const { page } = await open(context, server, election);
       await run(page, "player");

@@ -13,12 +13,13 @@ import { write } from "../class/submissions/class";
 const id = "01-a/one";
 const path = `exercises/${id}.ts`;
 let hasStages: boolean;
+let passingId: string | undefined;
 let line: ReturnType<typeof commandLine>;
 
 vi.mock("distlab", async (original) => {
   const library = await original<{ grading: typeof grading }>();
   const checkFile = async ({ id: checkedId, isQuick }: grading.CheckFileOptions) => ({
-    ...labResult([4, 1], hasStages && isQuick ? { isQuick } : {}),
+    ...labResult(checkedId === passingId ? [4, 4, 4] : [4, 1], hasStages && isQuick ? { isQuick } : {}),
     id: checkedId,
     caseCode: "",
   });
@@ -27,6 +28,7 @@ vi.mock("distlab", async (original) => {
 
 beforeEach(() => {
   hasStages = true;
+  passingId = undefined;
   line = commandLine();
   for (const name of [id, "01-a/two"])
     write(line.root, {
@@ -66,6 +68,18 @@ test.each([
   const report = JSON.parse((await line.type("check", ...names, "--json", "--thorough")).out);
   expect(report.exercises).toHaveLength(count);
   expect(report).toMatchObject({ score: 5, maxScore: 12 });
+});
+
+test.each([
+  ["01-a/one", 0],
+  ["01-a/two", 1],
+])("if only %s passes and the second exercise is optional, distlab check exits with %i", async (passing, code) => {
+  passingId = passing;
+  const metadata = { distlab: { id: "01-a", exerciseFacts: { two: { optional: true } } } };
+  write(line.root, { "notebooks/01-a.ipynb": JSON.stringify({ nbformat: 4, cells: [], metadata }) });
+  const { out, exitCode } = await line.type("check", "--thorough");
+  expect(out).toContain("01-a/two");
+  expect(exitCode).toBe(code);
 });
 
 test("the page records a lab's points only in a thorough check", async () => {

@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { adversary, crash, cutLinks, grading, sequential, service } from "distlab";
 import type { LabDraw, LabScene, LiveRun, Out, Run, SequentialNode, World } from "distlab";
+import { judgeScript, type Confinement } from "../../../lib/grade/processes/judge";
 import { judged, labOf, pay, payments, refunds, serving } from "./refunds";
 
 const payingAgainAfter = (ms: number) =>
@@ -254,4 +255,29 @@ test("a core reports only runs that pass, and the judge plays those that no core
     grading.runChecks(lab, wrong, { drawings: "none", finished: passes.slice(0, count) })[0]!.points;
   expect(pointsAfter(4)).toBe(0);
   expect(pointsAfter(5)).toBe(1);
+});
+
+test("cores share a stage's parts, and each stops at its first part that fails", () => {
+  const lab = labOf({});
+  const check = {
+    ...lab.checks[0]!,
+    partCounts: [2, 7],
+    parts: () => (index: number) => (index === 3 ? undefined : { index }),
+  };
+  const confinement = { load: () => ({}), withTimeLimit: (_ms: number, run: () => unknown) => run() };
+  const reportedBy = (core: number, isQuick: boolean): unknown[] => {
+    const reported: unknown[] = [];
+    const share = { stages: [1], core, cores: 2 };
+    judgeScript(
+      { ...lab, checks: [check] } as unknown as grading.Exercise,
+      { script: "", seedOffset: 0, drawings: "none", checkMsMax: 1000, share, isQuick },
+      (message) => message.kind === "part" && reported.push([message.index, message.part]),
+      confinement as unknown as Confinement,
+    );
+    return reported;
+  };
+  const parts = (...indexes: number[]) => indexes.map((index) => [index, { index }]);
+  expect(reportedBy(0, false)).toEqual(parts(1));
+  expect(reportedBy(1, false)).toEqual(parts(0, 2, 4, 6));
+  expect(reportedBy(1, true)).toEqual(parts(0));
 });

@@ -35,7 +35,7 @@ const withoutNone = (choices: readonly string[]) => choices.filter((choice) => c
 /** The kind's second solver. The seats have none here, because `seats.test.ts` explores all their scenes. */
 async function oracleOf(name: string): Promise<(given: unknown, choices: readonly string[]) => readonly string[]> {
   expect(readFileSync(here(`oracles/${name}.ts`), "utf8"), "an oracle imports nothing").not.toMatch(/^import /m);
-  const { oracle } = await import(`./oracles/${name}.ts`);
+  const { oracle } = await import(/* @vite-ignore */ `./oracles/${name}.ts`);
   return (given, choices) => {
     const found = (oracle(given, withoutNone(choices)) as string[]).filter((choice) => choices.includes(choice));
     return found.length > 0 ? found : [noneOfThese];

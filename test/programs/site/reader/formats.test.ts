@@ -22,8 +22,9 @@ beforeEach(() => {
   });
 });
 
+// Vite would list the matching files when it transforms this one, and its cache would then miss a new release's.
 const sample = async (format: number, name: string) =>
-  (await import(`../../../formats/${format}/${name}.json`)).default;
+  (await import(/* @vite-ignore */ `../../../formats/${format}/${name}.json`)).default;
 
 /** The formats since `first`. The oldest and the newest are among the quick tests. */
 const taggedFormatsFrom = (first: number) =>

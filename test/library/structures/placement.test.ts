@@ -84,6 +84,7 @@ describe("a hash ring", () => {
     [100, 0.0999, 2],
   ])(
     "Lamping and Veach 2014, section 5: with %i places a node the load's standard error is √((n−1)/(vn+1)) = %f, within 3%%",
+    { tags: "long" },
     (places, published, rings) => {
       const errors = Array.from({ length: rings }, (_, ring) => {
         const shares = Object.values(

@@ -83,7 +83,7 @@ test.each([
 
 const seeded = { seed: 1, numRuns: 300 };
 
-test("in generated classes, no mark goes to the wrong learners without a warning", () => {
+test("in generated classes, no mark goes to the wrong learners without a warning", { tags: "long" }, () => {
   const property = fc.property(classes(true), ({ csv, name, authors, others }) => {
     const { owners, isWarned } = outcomeOf(applyTeacherInputs, readRoster(Buffer.from(csv)), name, others);
     if (!isWarned) expect(owners).toEqual(authors);

@@ -540,10 +540,9 @@ test("a learner may hand in 20 archives and files of 4 MB; what is not used is n
   const archives = Object.fromEntries(
     Array.from({ length: 21 }, (_, index) => [`ada/${10 + index}.zip`, zipOf({ "a.pdf": "" })]),
   );
-  const large = { "ada/a.txt": "x".repeat(2 ** 22), "ada/b.txt": "x".repeat(2 ** 22 + 1) };
   const folder = handedIn({
     ...archives,
-    ...large,
+    "ada/b.txt": "x".repeat(2 ** 22 + 1),
     [`ada/${file}`]: right,
     "ada/timestamp.txt": "1 May",
     [`bob/${file}`]: half,
@@ -555,10 +554,15 @@ test("a learner may hand in 20 archives and files of 4 MB; what is not used is n
     ],
     remarks: [
       expect.stringMatching(/^timestamp.txt was not used/),
-      expect.stringMatching(/, 17.zip\/a.pdf and 13 more$/),
+      expect.stringMatching(/, 17.zip\/a.pdf and 12 more$/),
     ],
     unclear: [],
   });
+});
+
+test("a file of exactly 4 MB is read", { tags: "long" }, async () => {
+  const folder = handedIn({ "ada/a.txt": "x".repeat(2 ** 22), [`ada/${file}`]: right, [`bob/${file}`]: half });
+  expect((await read([folder])).submissions[0]!.problems).toEqual([]);
 });
 
 test("a folder and a file of one name are one learner's, and two paths of one name are not", async () => {

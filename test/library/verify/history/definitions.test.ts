@@ -1,5 +1,5 @@
 /** Every history checker agrees with its definition on generated histories. `DISTLAB_HISTORIES=100000` tries more. */
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import {
   checkCausal,
   checkConvergence,
@@ -16,66 +16,77 @@ import { convergenceOutcome, isCausal, isLinearizable, isSequential, sessionOutc
 import type { Call, Outcome } from "./definitions";
 import { storeHistory } from "./store-histories";
 
-const count = Number(process.env["DISTLAB_HISTORIES"] ?? 2000);
-const limit = { timeout: 30 * count };
+const fullCount = Number(process.env["DISTLAB_HISTORIES"] ?? 2000);
+const limit = { timeout: 30 * fullCount };
 
 type Example = ReturnType<typeof storeHistory>;
-const examples = lazy(() => Array.from({ length: count }, (_, seed) => storeHistory(seed)));
 const heldIf = (holds: boolean): Outcome => (holds ? "held" : "violation");
 const describeCall = ({ client, isWrite, key, value, invoked, returned }: Call) =>
   `${client} ${isWrite ? "put" : "get"} ${key}=${value} ${invoked}-${returned}`;
 
-function expectAgreement(check: (example: Example) => HistoryVerdict, define: (example: Example) => Outcome): void {
-  const tally = { held: 0, violation: 0, unknown: 0 };
-  const disagreements = examples().flatMap((example) => {
-    const { verdict, checked } = check(example);
-    const expected = define(example);
-    tally[expected]++;
-    if (verdict === (expected === "held" ? checked : expected)) return [];
-    const calls = example.calls.map(describeCall).join(", ");
-    return `seed ${example.seed}: "${verdict}" instead of "${expected}" for ${calls}, initially ${example.initial}`;
-  });
-  const shortest = disagreements.toSorted((a, b) => a.length - b.length).slice(0, 3);
-  expect(shortest, `${disagreements.length} disagreements`).toEqual([]);
-  expect(tally.held).toBeGreaterThan(count / 10);
-  expect(tally.violation).toBeGreaterThan(count / 500);
-}
+for (const [count, tags] of [
+  [500, []],
+  [fullCount, ["long"]],
+] as const)
+  describe(`on ${count} histories`, { tags: [...tags] }, () => {
+    const examples = lazy(() => Array.from({ length: count }, (_, seed) => storeHistory(seed)));
 
-test("checkLinearizable agrees with the definition", limit, () => {
-  expectAgreement(
-    ({ history, initial, time }) => checkLinearizable(history, models.keyValue({ initial }), { time }),
-    ({ calls, initial }) => heldIf(isLinearizable(calls, initial)),
-  );
-});
+    function expectAgreement(check: (example: Example) => HistoryVerdict, define: (example: Example) => Outcome): void {
+      const tally = { held: 0, violation: 0, unknown: 0 };
+      const disagreements = examples().flatMap((example) => {
+        const { verdict, checked } = check(example);
+        const expected = define(example);
+        tally[expected]++;
+        if (verdict === (expected === "held" ? checked : expected)) return [];
+        const calls = example.calls.map(describeCall).join(", ");
+        return `seed ${example.seed}: "${verdict}" instead of "${expected}" for ${calls}, initially ${example.initial}`;
+      });
+      const shortest = disagreements.toSorted((a, b) => a.length - b.length).slice(0, 3);
+      expect(shortest, `${disagreements.length} disagreements`).toEqual([]);
+      expect(tally.held).toBeGreaterThan(count / 10);
+      expect(tally.violation).toBeGreaterThan(count / 500);
+    }
 
-test("checkSequential agrees with the definition", limit, () => {
-  expectAgreement(
-    ({ history, initial, time }) => checkSequential(history, models.keyValue({ initial }), { time }),
-    ({ calls, initial }) => heldIf(isSequential(calls, initial)),
-  );
-});
+    test("checkLinearizable agrees with the definition", limit, () => {
+      expectAgreement(
+        ({ history, initial, time }) => checkLinearizable(history, models.keyValue({ initial }), { time }),
+        ({ calls, initial }) => heldIf(isLinearizable(calls, initial)),
+      );
+    });
 
-test.each(["weak", "memory", "convergent"] as const)("checkCausal agrees with the definition: %s", limit, (variant) => {
-  expectAgreement(
-    ({ history, initial, time }) => checkCausal(history, { initial, time, variant }),
-    ({ calls, initial }) => heldIf(isCausal(calls, initial, variant)),
-  );
-});
+    test("checkSequential agrees with the definition", limit, () => {
+      expectAgreement(
+        ({ history, initial, time }) => checkSequential(history, models.keyValue({ initial }), { time }),
+        ({ calls, initial }) => heldIf(isSequential(calls, initial)),
+      );
+    });
 
-test.each(everyPair({ guarantee: sessionGuarantees, writeOrder: ["real time", "any"] }))(
-  "checkSession agrees with the definition: $guarantee, with writes in $writeOrder order",
-  limit,
-  ({ guarantee, writeOrder }) => {
-    expectAgreement(
-      ({ history, initial, time }) => checkSession(history, guarantee, { initial, time, writeOrder }),
-      ({ calls, initial }) => sessionOutcome(calls, initial, guarantee, writeOrder),
+    test.each(["weak", "memory", "convergent"] as const)(
+      "checkCausal agrees with the definition: %s",
+      limit,
+      (variant) => {
+        expectAgreement(
+          ({ history, initial, time }) => checkCausal(history, { initial, time, variant }),
+          ({ calls, initial }) => heldIf(isCausal(calls, initial, variant)),
+        );
+      },
     );
-  },
-);
 
-test.each([0, 2])("checkConvergence agrees with the definition, with %i ms to settle", limit, (settleMs) => {
-  expectAgreement(
-    ({ history, initial, time }) => checkConvergence(history, { initial, time, settleMs }),
-    ({ calls, initial }) => convergenceOutcome(calls, initial, settleMs),
-  );
-});
+    test.each(everyPair({ guarantee: sessionGuarantees, writeOrder: ["real time", "any"] }))(
+      "checkSession agrees with the definition: $guarantee, with writes in $writeOrder order",
+      limit,
+      ({ guarantee, writeOrder }) => {
+        expectAgreement(
+          ({ history, initial, time }) => checkSession(history, guarantee, { initial, time, writeOrder }),
+          ({ calls, initial }) => sessionOutcome(calls, initial, guarantee, writeOrder),
+        );
+      },
+    );
+
+    test.each([0, 2])("checkConvergence agrees with the definition, with %i ms to settle", limit, (settleMs) => {
+      expectAgreement(
+        ({ history, initial, time }) => checkConvergence(history, { initial, time, settleMs }),
+        ({ calls, initial }) => convergenceOutcome(calls, initial, settleMs),
+      );
+    });
+  });

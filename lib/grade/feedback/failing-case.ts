@@ -49,8 +49,10 @@ export function withCase(outcome: Outcome, log: CallLog, hiddenState: HiddenStat
   const copyKind = hiddenState === "not seen" ? "any" : "fresh";
   if (outcome.run !== undefined) return outcome;
   if (outcome.calls !== undefined) {
-    const dependsOnOrder = dependsOnEarlierCalls(log) || (isStateless && dependsOnEarlierChecks(log));
-    return dependsOnOrder ? { ...outcome, note: orderDependenceNote } : outcome;
+    if (dependsOnEarlierCalls(log)) return { ...outcome, note: orderDependenceNote };
+    if (!isStateless || !dependsOnEarlierChecks(log)) return outcome;
+    // A fresh copy may fail this check too, so the check's own note stays.
+    return { ...outcome, note: outcome.note === undefined ? memoryNote : `${outcome.note} ${memoryNote}` };
   }
   if (log.run !== undefined)
     return { ...statesNote(log.run, log.run.states), ...outcome, run: toFailingSimulation(log.run, outcome.message) };

@@ -36,7 +36,7 @@ test("an answer that fails only after an earlier check's calls gets its lines, a
   const { source } = readMutant(root, id, "remembers-count");
   const { checks } = await grading.checkFile({ root, id, source, types: false, lines: true });
   const { stepped, note } = checks[1]!;
-  expect(note).toMatch(/^This result occurs only after other calls/);
+  expect(note).toMatch(/^How often each pair .* Your code remembers something from earlier calls/);
   const remembering = source.split("\n").findIndex((line) => line.includes("known ||=")) + 1;
   expect(linesIn(stepped!).flat()).toContain(remembering);
 });

@@ -536,7 +536,7 @@ test("an answer that has lost its tag counts beside a tagged one of its chapter"
   expect(String(submissions[0]!.answers.find((answer) => answer.id === id)?.source)).toContain("return [7]");
 });
 
-test("a learner may hand in 20 archives and files of 4 MB; what is not used is named", async () => {
+test("a 21st archive and a file over 4 MB are not read; what is not used is named", async () => {
   const archives = Object.fromEntries(
     Array.from({ length: 21 }, (_, index) => [`ada/${10 + index}.zip`, zipOf({ "a.pdf": "" })]),
   );

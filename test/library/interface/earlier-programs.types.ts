@@ -23,11 +23,14 @@ import type {
   QueueOptions,
   RaftElectionState,
   Run,
+  RunChange,
   SpaceTimeOptions,
   Traced,
+  Verdict,
   VerdictOptions,
 } from "distlab";
 import { expectTypeOf } from "vitest";
+import type { Exercise } from "../../../lib/grade/exercise";
 import type { Timing } from "../../../lib/seeds/timing";
 
 const protocol = withClients(raft({ members: 3 }), {});
@@ -99,3 +102,14 @@ export const copyOfTiming = (timing: Timing): Timing => ({
   latencyOf: (from, to) => timing.latencyOf(from, to),
   isPunctual: (node) => timing.isPunctual(node),
 });
+
+export function copyOfVerdict({ property, kind, outcome, text }: Verdict): Verdict {
+  expectTypeOf(outcome).toEqualTypeOf<"held" | "violated" | "unknown">();
+  return { property, kind, outcome, text };
+}
+
+export const crashAfter = ({ at }: RunChange): RunChange => ({ at: at + 1, kind: "crash", node: "A" });
+
+export function copyOfExercise({ id, title, kind, exports, hints, checks, difference }: Exercise): Exercise {
+  return { id, title, kind, exports, hints, checks, difference };
+}

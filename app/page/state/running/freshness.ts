@@ -139,7 +139,9 @@ export class Freshness {
   #updateSoon(): void {
     this.#timer ??= setTimeout(() => {
       this.#timer = undefined;
-      void this.#update();
+      // The first update parses every cell, which would hold up a run. An edit has them parsed at once.
+      if (this.#loadedNotebook !== null && this.#startedRun !== null) this.#updateSoon();
+      else void this.#update();
     }, debounceMs);
   }
 

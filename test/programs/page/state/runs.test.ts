@@ -5,7 +5,9 @@
 import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
 import { assertProperty } from "./seeds";
-import { bad, beginAnew, inTurn, openTab, reads, settle, shownBy, StubKernel } from "./stubs";
+import { bad, beginAnew, inTurn, openTab, reads, settle, shownBy, sourceOf, StubKernel } from "./stubs";
+import { setSource } from "../../../../app/page/model/cell-operations";
+import { ProvenanceStore } from "../../../../app/page/state/running/provenance";
 
 type Step = { readonly after: number } & ({ readonly run: string } | { readonly move: string; readonly to: number });
 
@@ -128,5 +130,32 @@ test.each([
   const note = chapter.freshness.outdatedReasons.peek().get("other") ?? chapter.runner.runs.peek().get("other");
   expect(note?.kind).toBe(run.note);
   expect([chapter.runner.pending, chapter.notices.peek()]).toEqual([[], []]);
+  await chapter.close();
+});
+
+test("a chapter's first run does not wait for the analysis of all its cells, which follows it", async () => {
+  beginAnew();
+  const chapter = await openTab(new StubKernel(true, () => 5000));
+  const assume = vi.spyOn(ProvenanceStore.prototype, "assume");
+  chapter.run("other");
+  await vi.advanceTimersByTimeAsync(9000);
+  expect(chapter.runner.pending).toEqual(["other"]);
+  expect(assume).not.toHaveBeenCalled();
+  await settle();
+  expect(assume).toHaveBeenCalled();
+  assume.mockRestore();
+  await chapter.close();
+});
+
+test("an edit during a chapter's first run marks its results before that run ends", async () => {
+  beginAnew();
+  const chapter = await openTab(new StubKernel(true, () => 5000));
+  chapter.run("ofA");
+  await vi.advanceTimersByTimeAsync(6000);
+  chapter.document.change((notebook) => setSource(notebook, "base", sourceOf("base", 1)));
+  await vi.advanceTimersByTimeAsync(1000);
+  expect(chapter.runner.pending).toEqual(["ofA"]);
+  expect([...chapter.freshness.outdatedReasons.peek().keys()]).toEqual(["base", "other"]);
+  await settle();
   await chapter.close();
 });

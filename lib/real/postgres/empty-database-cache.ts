@@ -45,10 +45,8 @@ export function cacheEntry(packageName: string, settings: readonly string[]): Ca
     if (folder === undefined) return undefined;
     const manifest = join(dirname(require.resolve(packageName)), "../package.json");
     const { version } = JSON.parse(readFileSync(manifest, "utf8")) as { readonly version: string };
-    // A new database takes its time zone from the machine.
-    const timeZone = new Date().getTimezoneOffset();
     const key = createHash("sha256")
-      .update(JSON.stringify([version, settings, timeZone]))
+      .update(JSON.stringify([version, settings]))
       .digest("hex");
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     if (!isPrivateTo(process.geteuid?.(), folder)) return undefined;

@@ -23,6 +23,13 @@ test("the files come back only for the same settings", async () => {
   expect(entry("--set", "a=1")!.read()).toBeUndefined();
 });
 
+test("the files are still found when the clocks have changed, since PGlite always uses UTC", async () => {
+  const offset = vi.spyOn(Date.prototype, "getTimezoneOffset").mockReturnValue(new Date().getTimezoneOffset() - 60);
+  const found = entry()!.read();
+  offset.mockRestore();
+  expect(await found?.text()).toBe("empty");
+});
+
 test("a damaged entry is a miss", () => {
   writeFileSync(files()[0]!, readFileSync(files()[0]!).subarray(0, -1));
   expect(entry()!.read()).toBeUndefined();

@@ -121,7 +121,8 @@ describe("a chapter", () => {
       await question.waitFor({ state: "detached" });
       await cellOf(page, "predict").focus();
       await page.keyboard.press("Control+Enter");
-      await question.getByRole("button", { name: "never", pressed: true }).waitFor({ timeout: 10_000 });
+      await ended(page, "predict");
+      await poll(() => question.getByRole("button", { name: "never" }).getAttribute("aria-pressed")).toBe("true");
     });
 
     test("holds back what happens until one has predicted it or passes it over", async () => {

@@ -48,13 +48,30 @@ export function answeredAfterRefusal(moves: Moves, ...kinds: readonly string[]):
   return undefined;
 }
 
+/** For a server that has run two handlers for one request at once. */
+export function ranTwice(moves: Moves): string | undefined {
+  const server = moves.findLast(({ isRepeat }) => isRepeat)?.node;
+  return (
+    server &&
+    `${server} ran two handlers for one request at the same time, and the client may get either reply. What did each handler know for certain?`
+  );
+}
+
 /** For a request that is never answered. */
-export function neverAnswered(moves: Moves): string {
-  const open =
-    moves.findLast(({ isUnheard }) => isUnheard) ?? moves.slice(-8).findLast(({ kind }) => kind === "timeout");
-  const last = moves.findLast(({ kind }) => kind === "call");
+export function neverAnswered(moves: Moves): string | undefined {
+  const own = moves.filter(({ node }) => !/^(client|operator)/.test(node));
+  const sleeper = own.findLast(({ sleepsMs }) => sleepsMs !== undefined);
+  if (sleeper)
+    return `${sleeper.node} is asleep when the deadline passes. How long may it sleep, if the faults can end at any moment?`;
+  const open = own.findLast(({ isUnheard }) => isUnheard) ?? own.slice(-8).findLast(({ kind }) => kind === "timeout");
   if (open?.request)
     return `${open.node} never gets a reply to its ${callName(open)}. Must that reply ever come? What else would let it go on?`;
+  const last = own.findLast(({ kind }) => kind === "call");
   if (last === undefined) return "The handler never answers. What is it waiting for?";
-  return `${last.node} gets no further than its ${callName(last)}. What would have to change for it to go on, and who would change it?`;
+  const tries = own.filter(
+    (move) => move.kind === "call" && move.task === last.task && callName(move) === callName(last),
+  );
+  return tries.length < 3
+    ? undefined
+    : `${last.node} gets no further than its ${callName(last)}. What would have to change for it to go on, and who would change it?`;
 }

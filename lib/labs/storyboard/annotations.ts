@@ -68,6 +68,10 @@ export interface LabMove {
   readonly isUnawaited?: boolean;
   /** In a run that stalls: whether the server still waits for the reply to this call. */
   readonly isUnheard?: boolean;
+  /** For a request: whether a handler of this server still works on an equal one from the same client. */
+  readonly isRepeat?: boolean;
+  /** In a run that stalls: the length of a long sleep that follows this move, and lasts beyond the run's end. */
+  readonly sleepsMs?: number;
 }
 
 /** The words in which a task speaks of its requests. */

@@ -39,7 +39,8 @@ export function storyboardInWords(
   const told = shortened(
     moves.flatMap((move) => {
       const text = retell(move.note ?? textOf(move, words, source.clients), move, move.step);
-      return text === undefined ? [] : { move, text: truncate(text, 200) };
+      const sleep = move.sleepsMs === undefined ? "" : `; sleeps for up to ${timeText(move.sleepsMs)}`;
+      return text === undefined ? [] : { move, text: truncate(text, 200) + sleep };
     }),
   );
   const openingMove = words.opening?.(told.map(({ move }) => move));
@@ -116,7 +117,10 @@ function withCutOffs(
   );
 }
 
-/** Leaves out the work on a request, unless it changes a service, or its answer or its silence is part of the failure. */
+/**
+ * Leaves out the work on a request, unless it changes a service or the state of the server that fails, or its answer or
+ * its silence is part of the failure.
+ */
 function relevantMoves(
   moves: readonly RunMove[],
   { steps, kind, contradicts, about }: StorySource,
@@ -143,6 +147,11 @@ function relevantMoves(
   // One request that waits for an unreachable service is the whole failure.
   const stuck = moves.find(({ isCutOff, task }) => isCutOff && isOpen(task));
   const tasks = new Set((stuck ? [stuck] : moves.filter(matters)).map(({ task }) => task));
+  const failing = moves.filter((move) =>
+    kind === "stall" ? move.kind === "request" && matters(move) : move.step === last || move.step === last.sentIn,
+  );
+  for (const { changesServer, node, task } of stuck ? [] : moves)
+    if (changesServer && failing.some((move) => move.node === node)) tasks.add(task);
   const subjectOf = ({ request }: RunMove): Data | undefined => fieldsOf(request)[independentBy];
   if (about !== undefined && moves.some((move) => subjectOf(move) === about))
     for (const move of moves) if (move.kind === "request" && subjectOf(move) !== about) tasks.delete(move.task);
@@ -170,7 +179,7 @@ function textOf(move: RunMove, words: LabWords, clients: StorySource["clients"])
   if (kind === "answer" && !clients.has(move.peer)) return "acknowledges it";
   if (kind === "answer") return result === null ? "answers the client" : `answers ${valueText(result)}`;
   const [phrase, meaning] = phraseOf(move, words);
-  if (kind === "request") return `is asked to ${phrase}`;
+  if (kind === "request") return `is asked ${move.isRepeat ? "again, while a handler still waits, " : ""}to ${phrase}`;
   if (kind === "timeout")
     return `stops waiting after ${timeText(step.timerSet!.ms)}${request === null ? "" : ` for its call to ${phrase}`}`;
   if (move.isCutOff) return `tries to ${phrase}, but ${move.peer} has become unreachable, and no reply ever comes`;

@@ -1,22 +1,24 @@
 /**
  * The commands of a shard.
  *
- * Every server of a shard applies the same commands in the same order. Write three of these commands. An account is `{
- * balance, lock }`, and `lock` is `null` if the account is free. A lock is `{ transaction, home, amount }`: the
- * transfer `transaction` will change the balance by `amount`, which is negative if it takes money. You do not need
- * `home`.
+ * A teller locks both accounts of a transfer, has its outcome decided, and then finishes it at both accounts. Write
+ * these three commands. A transfer that commits must change each of its accounts exactly once, and no balance may
+ * change before a commit or fall below 0. Every teller must learn the same outcome. Refuse a lock only when you must,
+ * and let no finished transfer keep one.
  *
- * A transfer must change an account at most once, and only after a commit. No balance may fall below 0, and any command
- * may come twice. You need not remember finished transfers: this bank never starts a transfer again under the same id.
+ * Any command may come late or twice, between those of other transfers. A teller that finds a lock in its way proposes
+ * to abort that transfer, and finishes it, even if its own teller is still at work. You need not remember finished
+ * transfers: no `lock` arrives after its transfer has committed.
  *
- * - `lock(account, wanted)` returns the account's lock if another transfer holds it, and `"too little"` if
- *   `wanted.amount` would take the balance below 0. Otherwise the account gets or keeps the lock `wanted`, and the
- *   result is `"granted"`.
- * - `decide(recorded, proposed)` returns how a transfer ends, `"commit"` or `"abort"`. `recorded` is what was decided
- *   before, or `null`. The first decision stands.
- * - `finish(account, transaction, outcome)` tells the account how this transfer has ended. If the transfer holds the
- *   lock, a commit adds the lock's `amount` to the balance, and either outcome frees the account. Otherwise nothing
- *   changes.
+ * An account is `{ balance, lock }`, and `lock` is `null` if the account is free. A lock is
+ * `{ transaction, home, amount }`: the transfer `transaction` will change the balance by `amount`, which is negative if
+ * it takes money. Only tellers need `home`.
+ * - `lock(account, wanted)` returns `"granted"` if the account now has the lock `wanted`. Otherwise it returns the lock
+ *   that is in the way, and the teller tries again later, or `"too little"`, and the transfer fails for lack of money.
+ *   That is allowed only if the money is short however the transfers under way end.
+ * - `decide(recorded, proposed)` returns a transfer's outcome, `"commit"` or `"abort"`, which some teller must have
+ *   proposed. `recorded` is what it last returned for this transfer, or `null`.
+ * - `finish(account, transaction, outcome)` tells the account how this transfer has ended.
  *
  * Change `account` in place. Use only the arguments. With a clock or random numbers, the servers would not agree.
  *

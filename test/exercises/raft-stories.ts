@@ -458,6 +458,8 @@ const plots: { readonly [Name in Rule]: readonly Plot[] } = {
         setting,
       ]),
     ),
+    // The entry to replace has the same command as the new one, since both are empty.
+    [(line) => line.elect("A", "B").elect("C", "B").reach("C", "A").calm("CA")],
   ],
   advanceCommit: [
     [(line) => line.calm("AB"), { ownIndexLags: true }],

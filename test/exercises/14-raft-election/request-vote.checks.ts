@@ -98,6 +98,20 @@ function afterDeciding(about: grading.CheckOptions, aspect: Aspect): grading.Che
   };
 }
 
+/** The first save after which a crash would take back an earlier term, an earlier vote or the reply. */
+function forgetfulSave(before: RaftElectionState, { state, effects }: Tried): { readonly [what: string]: Data } {
+  let promised = before;
+  for (const effect of effects) {
+    if (effect.kind === "send") promised = state;
+    if (effect.kind !== "save") continue;
+    const { currentTerm, votedFor } = Object(effect.saved);
+    const keepsVote = promised.votedFor === null || votedFor === promised.votedFor;
+    if (currentTerm > promised.currentTerm || (currentTerm === promised.currentTerm && keepsVote)) continue;
+    return { "a save that forgets the term or the vote": effect.saved };
+  }
+  return {};
+}
+
 /** What a voter has done, for the decisive call of a story. */
 function voteText({ args: [state], effects }: grading.StoryCall): string {
   // Of several saves in a row, the last one counts.
@@ -139,7 +153,7 @@ const hintFor: NonNullable<grading.HarmOptions["hintFor"]> = ({ args, state, eff
     return before.votedFor === null ? about.log : about.oneVote;
   }
   if (differs((tried) => tried.state.votedFor)) return granted(own) ? about.conditions : byTerm;
-  if (differs((tried) => savedBeforeReply(before, tried))) return about.saving;
+  if (differs((tried) => [savedBeforeReply(before, tried), forgetfulSave(before, tried)])) return about.saving;
   return differs((tried) => tried.cancelled.includes("heartbeat") && before.role === "leader") ||
     differs((tried) => "election" in tried.timers)
     ? about.timers
@@ -163,7 +177,7 @@ export default grading.exercise({
       checks: ["a higher term is adopted"],
     },
     {
-      text: "Compare the logs by the *term* of their last entry first. That is `lastLogTerm` on both sides. Their lengths count only if these terms are equal, and an equal log is good enough.",
+      text: "A candidate whose log is less up to date than this server's may lack an acknowledged write, but an equal log is good enough. Compare `lastLogTerm` on both sides first. The lengths count only if these terms are equal.",
       checks: ["later last term", "any candidate"],
       when: /log is (?:longer|shorter)|equal logs|"gives its vote"/,
     },
@@ -206,7 +220,7 @@ export default grading.exercise({
     grading.example({
       name: "the log with the later last term is more up to date, even if it is shorter",
       points: 2,
-      hint: "Which of these two logs is more up to date, by the task's rule?",
+      hint: "Which of these two logs is more up to date? Could the other one lack an acknowledged write?",
       run(answer) {
         expectVote(ask(answer, {}, {}), true, "equal logs");
         const longer = { term: 3, lastLogTerm: 1, lastLogIndex: 9 };
@@ -220,6 +234,16 @@ export default grading.exercise({
         expectVote(behind, true, "the candidate's log is shorter, but its last term is later");
         expectVote(ask(answer, {}, { lastLogIndex: 3 }), false, "equal last terms, and the candidate's log is shorter");
         expectVote(ask(answer, {}, { lastLogIndex: 5 }), true, "equal last terms, and the candidate's log is longer");
+      },
+      largeCase(answer) {
+        const [long, later] = [
+          { lastLogTerm: 1, lastLogIndex: 5e12 },
+          { lastLogTerm: 2, lastLogIndex: 2 },
+        ];
+        const tried = ask(answer, later, { term: 3, ...long });
+        expectVote(tried, false, "the candidate's log is longer by trillions of entries, but its last term is earlier");
+        const reverse = ask(answer, long, { term: 3, ...later });
+        expectVote(reverse, true, "the candidate's log is shorter by trillions of entries, but its last term is later");
       },
     }),
     grading.example({
@@ -251,6 +275,10 @@ export default grading.exercise({
           "currentTerm of a server in term 9 after a request for term 10",
         );
       },
+      largeCase(answer) {
+        const { state } = ask(answer, {}, { term: 5e12 });
+        grading.expectEqual(state.currentTerm, 5e12, "currentTerm of a server in term 2 after a far higher term");
+      },
     }),
     grading.example({
       name: "a candidate from an old term gets no vote, and any reply has the new term",
@@ -278,16 +306,25 @@ export default grading.exercise({
       {
         name: "for any candidate, the vote, the term and the role are what figure 2 says",
         points: 1,
-        hint: "Which of the task's conditions hold for this server and this candidate?",
+        hint: "What harm could a vote for this candidate do? Which term, role and vote does the server have afterwards?",
       },
       // A refusal may also be silence.
-      ([, , candidate], { state, sent }) => {
+      ([before, , candidate], { state, sent }) => {
         const replies = sent.filter(({ to }) => to === candidate);
         const [reply] = replies.map(({ message }) => message as { readonly term?: number });
         const vote = granted({ sent: replies });
         const { role, currentTerm, votedFor } = state;
         const term = reply?.term ?? (vote ? null : currentTerm);
-        return { "gives its vote": vote, "term in the reply": term, role, currentTerm, votedFor };
+        return {
+          "gives its vote": vote,
+          "term in the reply": term,
+          role,
+          currentTerm,
+          votedFor,
+          ...(granted({ sent: sent.filter(({ to }) => to !== candidate) }) && { "votes for another server": true }),
+          ...(state.lastLogIndex !== before.lastLogIndex && { lastLogIndex: state.lastLogIndex }),
+          ...(state.lastLogTerm !== before.lastLogTerm && { lastLogTerm: state.lastLogTerm }),
+        };
       },
     ),
     afterDeciding(
@@ -296,7 +333,10 @@ export default grading.exercise({
         points: 1,
         hint: "What would the server know if it crashed right after its reply?",
       },
-      ([before], tried) => ({ "saved before the reply": savedBeforeReply(before, tried) }),
+      ([before], tried) => ({
+        "saved before the reply": savedBeforeReply(before, tried),
+        ...forgetfulSave(before, tried),
+      }),
     ),
     afterDeciding(
       {

@@ -1,22 +1,22 @@
 /**
  * Should this server vote?
  *
- * A candidate asks this server for its vote. Answer so that no term gets two leaders, even if this server crashes, and
- * so that a candidate that cannot win holds nobody up. (This is the RequestVote rule in figure 2 of the Raft paper.)
+ * A candidate asks this server for its vote. Decide so that no term gets two leaders, and no acknowledged write is
+ * lost. Refuse only when you must, since a refusal can cost the cluster another election.
  *
- * 1. If `request.term` is higher than `state.currentTerm`, adopt it, set `votedFor` to `null`, and become a follower,
- *    which sends no heartbeats. If it is lower, refuse.
- * 2. Vote if `votedFor` is `null` or already `candidate`, and the candidate's log is at least as up to date as this
- *    server's. Compare `lastLogTerm` first, and `lastLogIndex` only if those are equal. Record the vote in `votedFor`.
- * 3. Save every change of `currentTerm` or `votedFor` before you reply.
- * 4. Set the election timer when the server votes or stops leading, and at no other time.
- *
- * The server's `role` may be "follower", "candidate" or "leader". You may leave `votesGranted` as it is.
- * - To save: `out.save({ currentTerm, votedFor })`.
- * - To set the election timer: `out.setTimer("election", config.electionTimeoutMs)`.
- * - To stop sending heartbeats: `out.cancelTimer("heartbeat")`.
- * - To vote: `out.send(candidate, { kind: "RequestVoteReply", term, voteGranted: true })`, with the server's own term.
- *   A server that refuses may reply with `voteGranted: false`, or stay silent.
+ * Requests may arrive late, twice and in any order, and replies may be lost. This server can crash between any two
+ * calls to `out`, and restarts with only its log and its last save. A write is acknowledged once a majority has it,
+ * and every log is brought into line with a new leader's. The rest of the server relies on these conventions:
+ * - **Terms.** A server that hears of a higher term adopts it and becomes a follower, whatever it replies. It takes no
+ *   part in earlier terms. A crash must undo neither a reply nor a term that the server has adopted.
+ * - **State.** `role` is "follower", "candidate" or "leader". `votedFor` is the server's vote in `currentTerm`, or
+ *   `null`. Leave `votesGranted` and the log as they are. To save, call `out.save({ currentTerm, votedFor })`.
+ * - **Logs.** Of two logs, the one whose last entry has the higher term (`lastLogTerm`) is more *up to date*. If those
+ *   terms are equal, the longer one is (`lastLogIndex`).
+ * - **Timers.** Call `out.setTimer("election", config.electionTimeoutMs)` whenever the server grants a request or stops
+ *   leading, and at no other time. Only a leader sends heartbeats, and `out.cancelTimer("heartbeat")` stops them.
+ * - **Replies.** To vote, call `out.send(candidate, { kind: "RequestVoteReply", term, voteGranted: true })`. To refuse,
+ *   send `voteGranted: false`, or stay silent. `term` is always the server's own.
  *
  * Try it: `npx distlab check 14-raft-election/request-vote`, or the Check button on the page.
  */

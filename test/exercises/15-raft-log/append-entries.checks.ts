@@ -45,9 +45,11 @@ function anyMessage(random: Random): Case {
   const term = (leaders.at(-1)?.term ?? 0) + random.pick([0, 2]) || 2;
   const shared = leaders.slice(0, Math.max(0, leaders.length - random.pick([0, 1, 2, 3, leaders.length])));
   const own = random.pick([0, 0, 1, 2, 3]);
+  // Different entries often have the same command: every leader's first one is empty.
+  const name = random.pick(["x", "y"]);
   const later = Array.from({ length: own }, (_, place) => ({
     term: Math.max(shared.at(-1)?.term ?? 0, term - 2) + 1,
-    command: `y${shared.length + place + 1}`,
+    command: `${name}${shared.length + place + 1}`,
   }));
   const log = [...shared, ...(own > 0 && later[0]!.term < term ? later : [])];
   const known = log.at(-1)?.term ?? 1;
@@ -220,7 +222,7 @@ export default grading.exercise({
       hint: "Compare the two logs index by index. Which of the follower's entries can the leader not have?",
       run(answer) {
         const { server } = ask(answer, follower("1222"), { prevLogIndex: 1, prevLogTerm: 1, entries: entries("3", 2) });
-        expectLog(server, "13", "after entry 2 arrives with term 3");
+        expectLog(server, "13", "after entry 2 arrives with term 3, and the same command as the old entry 2");
         const second = ask(answer, follower("1222"), { entries: entries("13") }).server;
         expectLog(second, "13", "after entries 1 and 2 arrive with terms 1 and 3");
       },

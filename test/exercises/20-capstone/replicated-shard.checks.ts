@@ -12,11 +12,13 @@ const rulesOf = (answer: grading.Answer): Rules => ({
   finish: answer.handler<ShardRules["finish"]>("finish"),
 });
 
-/** Before it answers, a rule may change the account. */
+/** Before it answers, a rule may change the account. Where two refusals are right, both look alike. */
 function lockedBy({ lock }: Rules, before: Account, wanted: AccountLock): Data {
   const after = structuredClone(before);
   const result = lock(after, wanted) ?? null;
-  return { answered: result, account: after };
+  const { balance, lock: held } = before;
+  const isShortAnyway = held !== null && balance + Math.max(0, held.amount) + wanted.amount < 0;
+  return { answered: isShortAnyway && result === "too little" ? held : result, account: after };
 }
 
 function finishedBy({ finish }: Rules, before: Account, transaction: string, outcome: Outcome): Data {
@@ -89,7 +91,7 @@ export default grading.exercise({
   exports: ["lock", "decide", "finish"],
   hints: [
     {
-      text: "`lock`: first look for the lock of another transfer. Then see whether there is enough money. The balance does not change yet.",
+      text: "`lock`: while another transfer holds the account, its balance is not certain. So look for such a lock first, and then see whether there is enough money. The balance does not change yet.",
       checks: ["a free account", "lock of another", "any account", "a storm"],
     },
     {
@@ -145,7 +147,7 @@ export default grading.exercise({
     grading.example({
       name: "the lock of another transfer is returned, and stays",
       points: 2,
-      hint: "Which transfer holds the account, and which one is asking?",
+      hint: "Which transfer holds the account, and which one is asking? What can still become of the balance?",
       run(answer) {
         const held = lockOf("y.4", -10);
         grading.expectEqual(
@@ -154,13 +156,19 @@ export default grading.exercise({
           "the answer and the account, when x.1 asks for an account that y.4 has locked",
         );
         grading.expectEqual(
-          locked(answer, account(10, held), lockOf("x.1", -20)),
-          { answered: held, account: account(10, held) },
-          "the answer and the account, when x.1 asks for more than there is, and y.4 has locked the account",
+          locked(answer, account(100, held), lockOf("x.1", -100)),
+          { answered: held, account: account(100, held) },
+          "the answer and the account, when x.1 asks for all 100, and y.4 may or may not take 10",
+        );
+        const brings = lockOf("y.4", 10);
+        grading.expectEqual(
+          locked(answer, account(10, brings), lockOf("x.1", -20)),
+          { answered: brings, account: account(10, brings) },
+          "the answer and the account, when x.1 asks for 20 of 10, and y.4 may or may not bring 10 more",
         );
         grading.expectEqual(
-          locked(answer, account(100, held), held),
-          { answered: "granted", account: account(100, held) },
+          locked(answer, account(10, held), held),
+          { answered: "granted", account: account(10, held) },
           "the answer and the account, when y.4 asks again for the account that it has locked",
         );
       },

@@ -47,6 +47,8 @@ export interface RunOptions
   readonly place?: AnswerPlace;
   /** Called for each check that fails, with the data to replay its case. */
   readonly onFailure?: (failure: Failure) => void;
+  /** Draws a run under one time limit. Otherwise each call of the answer starts its own, which costs more than the call. */
+  readonly withTimeLimit?: <Result>(run: () => Result) => Result;
 }
 
 /** A check that has failed, and the calls that it has made. */
@@ -123,11 +125,14 @@ function runInOrder(exercise: Exercise, answer: Answer, options: RunOptions): re
       return { check, outcome, replay };
     },
   );
+  const { withTimeLimit = (run) => run() } = options;
+  // Drawing replays the run, so it needs a step budget.
+  const withDrawingLimits: WithLimits = (draw) => withTimeLimit(() => withStepBudget(answer, draw));
   const smallest = smallestRunOf(outcomes.map(({ outcome }) => outcome));
   return outcomes.map(({ check, outcome, replay }) => {
     const isDrawable = !outcome.passed || seed !== undefined;
     const isDrawn = isDrawable && (drawings === "all" || (drawings === "smallest" && outcome.run === smallest));
-    const result = resultOf(check, outcome, replay, isDrawn ? answer : undefined);
+    const result = resultOf(check, outcome, replay, isDrawn ? withDrawingLimits : undefined);
     if (result.run?.bundle) options.onResult?.(result);
     return result;
   });
@@ -301,11 +306,13 @@ function runCheck(check: Check, answer: Answer, setting: Setting, isCalled: () =
 
 const isLimitError = (error: unknown): boolean => error instanceof OutOfMemory || error instanceof TakesTooLong;
 
+type WithLimits = (draw: () => ShownRun) => ShownRun;
+
 /**
  * Converts a check's outcome into a plain-data result.
- * @param answerToDraw the answer, passed only if the run should be drawn
+ * @param drawWith passed only if the run should be drawn
  */
-function resultOf(check: Check, outcome: Outcome, replayCellCode: string, answerToDraw?: Answer): CheckResult {
+function resultOf(check: Check, outcome: Outcome, replayCellCode: string, drawWith?: WithLimits): CheckResult {
   const { name, kind, points: maxPoints } = check;
   const { passed, message, coverage, run, calls, note, hint = check.hint, seed, keep, measures } = outcome;
   // Omit identical `expected` and `happened` texts, which would suggest that nothing is wrong.
@@ -322,7 +329,7 @@ function resultOf(check: Check, outcome: Outcome, replayCellCode: string, answer
     ...(expected === undefined ? {} : { expected }),
     ...(happened === undefined ? {} : { happened }),
     ...(coverage === undefined ? {} : { coverage }),
-    ...(run === undefined ? {} : { run: renderRun(run, answerToDraw) }),
+    ...(run === undefined ? {} : { run: renderRun(run, drawWith) }),
     ...(outcome.service && { service: outcome.service }),
     ...(outcome.evidence && { evidence: outcome.evidence }),
     ...(calls === undefined || calls.length === 0 ? {} : { calls }),
@@ -347,13 +354,12 @@ const maxDrawnEvents = 60;
 /** Prepares a run for display. If drawing fails because the answer is not deterministic, only the text remains. */
 function renderRun(
   { traced, sentence, lines, size, isLaidOut }: FailingRun,
-  answerToDraw: Answer | undefined,
+  drawWith: WithLimits | undefined,
 ): ShownRun {
   const textFields = { sentence, lines, size, ...(isLaidOut === true && { isLaidOut }) };
-  if (answerToDraw === undefined) return { ...textFields, diagram: "" };
+  if (drawWith === undefined) return { ...textFields, diagram: "" };
   try {
-    // Drawing replays the run, so it needs a step budget.
-    return withStepBudget(answerToDraw, () => {
+    return drawWith(() => {
       // The failure is at the end, so only the end of a very long run is drawn.
       const part = "end";
       const diagram = spaceTime(traced, { part, maxEvents: maxDrawnEvents });

@@ -73,6 +73,7 @@ export function judgeScript(
       ...(exercise.stages && { onProgress: (progress) => report({ kind: "progress", progress }) }),
       ...(only === undefined ? {} : { only }),
       ...(verdictOf === undefined ? {} : { verdictOf }),
+      withTimeLimit: (run) => confinement.withTimeLimit(checkMsMax, run),
       onFailure: (failure) => failures.push(failure),
       onResult: (result) => {
         if (!unfinished.has(result.name)) report({ kind: "result", result });

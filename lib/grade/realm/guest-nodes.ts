@@ -70,11 +70,13 @@ type NodeRequest = readonly [
 ];
 
 /**
- * How a value has changed: it is replaced, a list keeps its first items and gains others, or some fields have changed.
+ * How a value has changed: it is replaced, a list keeps its first items and gains others, or some items or fields have
+ * changed.
  */
 export type Patch =
   | readonly [kind: "value", value: unknown]
   | readonly [kind: "list", kept: number, added: readonly unknown[]]
+  | readonly [kind: "items", length: number, changed: { readonly [index: string]: Patch }]
   | readonly [kind: "fields", changed: { readonly [field: string]: Patch }];
 
 /** The first line of a reply. Each further line is an effect: `[method, ...args]`, or `=` and what is saved. */
@@ -84,7 +86,8 @@ export interface NodeReply {
   readonly hasReadClock?: boolean;
   /** The warnings that the step has made, and those that it has withdrawn. */
   readonly remarks?: readonly (readonly [text: string, isWithdrawn: boolean])[];
-  readonly state?: unknown;
+  /** The change to the state. Only changes travel, because the journals of sequential code grow with the run. */
+  readonly state?: Patch;
   /** The handler's error, worded to follow the handler's name. */
   readonly fault?: string;
   /** A query: the host must choose among this many options, or for 0 read the clock, and then repeat the request. */
@@ -107,6 +110,8 @@ interface NodeInstance {
   state: unknown;
   /** A copy of the view that the host has. */
   view: unknown;
+  /** A copy of the state, if the host has asked for it in the latest step. */
+  sentState: unknown;
   /** The number of handler calls so far. */
   steps: number;
   /** The work charged against `stepsInLife` so far: loop iterations, calls, and the size of effects. */
@@ -146,12 +151,13 @@ function makeCopier() {
   const { freeze, isFrozen } = Object;
   const { isArray } = Array;
   const NativeMap = Map;
-  /** Whether the value is a primitive or deeply frozen. */
-  const isImmutable = (value: unknown, depth = 0): boolean => {
-    if (typeof value !== "object" || value === null) return true;
+  /** Whether the value is a primitive or deeply frozen. `earlier` is as for `deepCopy`. */
+  const isImmutable = (value: unknown, earlier?: unknown, depth = 0): boolean => {
+    if (value === earlier || typeof value !== "object" || value === null) return true;
     if (depth > 200 || !isFrozen(value)) return false;
-    if (isArray(value)) return value.every((item) => isImmutable(item, depth + 1));
-    for (const field in value) if (!isImmutable((value as Fields)[field], depth + 1)) return false;
+    const parts = earlier as Fields | undefined;
+    if (isArray(value)) return value.every((item, at) => isImmutable(item, parts?.[at], depth + 1));
+    for (const field in value) if (!isImmutable((value as Fields)[field], parts?.[field], depth + 1)) return false;
     return true;
   };
   /**
@@ -161,7 +167,7 @@ function makeCopier() {
   const deepCopy = (value: unknown, earlier: unknown, copies: Map<unknown, unknown> = new NativeMap()): unknown => {
     if (value === earlier || typeof value !== "object" || value === null) return value;
     const wasFrozen = isFrozen(value);
-    if (wasFrozen && isImmutable(value)) return value;
+    if (wasFrozen && isImmutable(value, earlier)) return value;
     if (copies.has(value)) return copies.get(value);
     const copy = (isArray(value) ? value.slice() : { ...value }) as Fields;
     const parts = earlier as Fields | undefined;
@@ -295,7 +301,7 @@ function makeSaveWriter({ isObject, isArray, isImmutable, textOf }: ValueTools) 
   };
 }
 
-/** Compares views and computes patches. */
+/** Compares views and states, and computes patches. */
 function makeViewDiffer({ isObject, isArray, keys }: ValueTools) {
   const commonPrefix = (before: readonly unknown[], after: readonly unknown[]): number => {
     let at = 0;
@@ -323,7 +329,23 @@ function makeViewDiffer({ isObject, isArray, keys }: ValueTools) {
       if (!isSame(before[field], after[field])) changed[field] = patchOf(before[field], after[field]);
     return ["fields", changed];
   };
-  return { isSame, patchOf };
+  /** Unlike a view's patch, it keeps the order of fields, and looks into the items of lists. Undefined for no change. */
+  const statePatchOf = (before: unknown, after: unknown): Patch | undefined => {
+    if (before === after) return undefined;
+    if (!isObject(before) || !isObject(after) || isArray(before) !== isArray(after)) return ["value", after];
+    const fields = keys(after);
+    if (!isArray(after) && keys(before).some((field, at) => field !== fields[at])) return ["value", after];
+    let changed: { [field: string]: Patch } | undefined;
+    for (const field of fields) {
+      // JSON leaves such a field out.
+      if (after[field] === undefined) return ["value", after];
+      const patch = statePatchOf(before[field], after[field]);
+      if (patch !== undefined) (changed ??= {})[field] = patch;
+    }
+    if (!isArray(after)) return changed && ["fields", changed];
+    return changed || before["length"] !== after.length ? ["items", after.length, changed ?? {}] : undefined;
+  };
+  return { isSame, patchOf, statePatchOf };
 }
 
 /** The `out` that all handlers receive: it serialises each effect at once, and records queries for the host. */
@@ -399,11 +421,12 @@ function makeLifecycle(
   program: Program,
   { Fault }: DataTools,
   { isObject, keys, check, deepFreeze, deepCopy }: ValueTools,
-  { isSame, patchOf }: ReturnType<typeof makeViewDiffer>,
+  { isSame, patchOf, statePatchOf }: ReturnType<typeof makeViewDiffer>,
   { out, checkBuiltins }: StepOut & { readonly checkBuiltins: () => void },
 ) {
   const { parse } = JSON;
   const counters = { steps: 0, budgetSpent: 0, validateAt: 0, size: 0 };
+  const caches = { view: undefined, sentState: undefined, serialiseSave: undefined };
   let sharedExports: object | undefined;
   const getFunction = (owner: Fields, name: string, ownerName: string): Callable => {
     if (typeof owner[name] === "function") return owner[name] as Callable;
@@ -416,7 +439,7 @@ function makeLifecycle(
     const protocol = getFunction(exported, name, "the answer")(...args);
     if (!isObject(protocol)) throw new Fault("missing", `${name} must return a protocol, with start and onMessage`);
     const viewOf = view === null ? undefined : getFunction(exported, view, "the answer");
-    return { protocol, viewOf, limits, state: null, view: undefined, serialiseSave: undefined, ...counters };
+    return { protocol, viewOf, limits, state: null, ...caches, ...counters };
   };
   const handle = (node: NodeInstance, input: NodeStepInput): void => {
     const { protocol, state } = node;
@@ -448,7 +471,13 @@ function makeLifecycle(
     node.view = deepCopy(view, node.view);
     return patch;
   };
-  return { createNode, handle, validateState, viewChange, deepCopy };
+  const stateChange = (node: NodeInstance): Patch | undefined => {
+    const patch = statePatchOf(node.sentState, node.state);
+    // In the model checker, a life is a given state and one step, so a copy would be wasted.
+    if (node.steps > 2) node.sentState = deepCopy(node.state, node.sentState);
+    return patch;
+  };
+  return { createNode, handle, validateState, viewChange, stateChange, deepCopy };
 }
 
 /**
@@ -524,7 +553,7 @@ function makeNodeHandler(
   program: Program,
   { reasonOf, charge, runObserved, consoleMode }: ReturnType<typeof makeAccounting>,
   { begin }: StepOut,
-  { createNode, handle, validateState, viewChange, deepCopy }: ReturnType<typeof makeLifecycle>,
+  { createNode, handle, validateState, viewChange, stateChange, deepCopy }: ReturnType<typeof makeLifecycle>,
 ): (request: string) => string {
   const { parse, stringify } = JSON;
   const nodes: NodeInstance[] = [];
@@ -557,7 +586,9 @@ function makeNodeHandler(
       const view = viewChange(node);
       charge(node, step.effects.length);
       fields = view === undefined ? "" : `,"view":${stringify(view)}`;
-      if (detail > 0) fields += `,"state":${stringify(node.state)}`;
+      if (detail === 0) node.sentState = undefined;
+      const state = detail === 0 ? undefined : stateChange(node);
+      if (state !== undefined) fields += `,"state":${stringify(state)}`;
     } catch (error) {
       if (step.asks !== undefined) {
         if (queryingInputs.size < 100) queryingInputs.add(inputKey);

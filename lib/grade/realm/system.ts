@@ -93,11 +93,8 @@ interface NodeHistory {
   /** The node's inputs since its boot, as one line of JSON per step. */
   readonly past: string;
   readonly view: Data;
-}
-
-/** The result of a step. */
-interface StepResult extends NodeHistory {
-  readonly state: Data;
+  /** The node's real state, frozen, if its latest step has asked for it. */
+  readonly state?: Data;
 }
 
 type AnyOut = Out<Data, string, Data>;
@@ -144,18 +141,19 @@ function opaqueProtocol(name: string, nodes: NodeClient): AnyProtocol {
 function transparentProtocol(name: string, nodes: NodeClient): AnyProtocol {
   const runStep = (draft: Data, input: string, out: AnyOut): void => {
     const attachedHistory = isObject(draft) ? draft[historySymbol] : undefined;
-    const { state, ...history } = nodes.step(attachedHistory ?? nodes.adoptState(draft), input, out, 1);
+    const history = nodes.step(attachedHistory ?? nodes.adoptState(draft), input, out, 1);
     if (!isObject(draft)) return;
     if (Array.isArray(draft)) draft.length = 0;
     for (const field of Object.keys(draft)) delete draft[field];
-    Object.assign(draft, state, { [historySymbol]: history });
+    Object.assign(draft, history.state, { [historySymbol]: history });
   };
   return {
     name,
     start(node, saved, out) {
       const input = startInput(node, JSON.stringify(saved));
-      const { state, ...history } = nodes.step({ node, past: "", view: null }, input, out, 1);
-      return isObject(state) ? Object.assign(state, { [historySymbol]: history }) : state;
+      const history = nodes.step({ node, past: "", view: null }, input, out, 1);
+      const { state = null } = history;
+      return isObject(state) ? Object.assign(Array.isArray(state) ? [] : {}, state, { [historySymbol]: history }) : state;
     },
     onMessage: (state, message, from, out) => runStep(state, messageInput(from, message), out),
     onTimer: (state, timer, out) => runStep(state, timerInput(timer), out),
@@ -220,7 +218,7 @@ class NodeClient {
     const { view, fault } = parseReply(this.send({ node: "", past: "", view: null }, past, 0));
     if (fault !== undefined) throw new Misstep(String(fault));
     this.slots.get("")!.past = past;
-    return { node: "", past, view: applyPatch(null, view) };
+    return { node: "", past, view: applyPatch(null, view, "the view") };
   }
 
   /**
@@ -228,7 +226,7 @@ class NodeClient {
    * @param detail 0 requests effects and view; 1 adds the state, 2 the lines that ran, 3 the origin of each change
    * @throws Misstep if the answer's handler fails
    */
-  step(history: NodeHistory, input: string, out: AnyOut, detail: Detail): StepResult {
+  step(history: NodeHistory, input: string, out: AnyOut, detail: Detail): NodeHistory {
     let clock = this.readsClock ? peekClock(out) : null;
     let choices = "";
     for (let queryCount = 0; queryCount <= maxQueries; queryCount++) {
@@ -246,19 +244,15 @@ class NodeClient {
       if (reply.hasReadClock === true) this.clockOf(out);
       if (reply.remarks !== undefined) applyRemarks(reply.remarks, out as Diagnostics);
       if (reply.fault !== undefined) throw new Misstep(String(reply.fault).slice(0, 1000));
-      const rejected = applyEffects(reply, replyText, out, detail, this.peers);
+      const state = detail === 0 ? null : applyPatch(history.state ?? null, reply.state, "state");
+      const rejected = applyEffects(replyText, out, detail, this.peers);
       if (rejected) {
         const { fault = rejected.reason } = parseReply(this.send(history, line, 0, rejected));
         throw new Misstep(String(fault).slice(0, 1000));
       }
       const past = history.past + line;
       this.slots.get(history.node)!.past = past;
-      return {
-        node: history.node,
-        past,
-        view: applyPatch(history.view, reply.view),
-        state: (reply.state ?? null) as Data,
-      };
+      return { node: history.node, past, view: applyPatch(history.view, reply.view, "the view"), state };
     }
     throw new Misstep(`called choose more than ${maxQueries} times`);
   }
@@ -281,16 +275,18 @@ class NodeClient {
     };
   }
 
-  /** Sends one step to the node, first replaying its history if the guest holds another state. Invalidates the slot. */
+  /** Sends one step to the node, first replaying the part of its history that the guest lacks. Invalidates the slot. */
   private send({ node, past }: NodeHistory, line: string, detail: Detail, rejected?: Rejection): string {
     let slot = this.slots.get(node);
     if (slot === undefined) this.slots.set(node, (slot = { number: this.slots.size, recipe: "", past: undefined }));
-    const isLoaded = past === "" || (slot.past === past && slot.recipe === this.recipe);
+    const held = slot.recipe === this.recipe ? slot.past : undefined;
     slot.past = undefined;
     slot.recipe = this.recipe;
-    if (!isLoaded) {
-      for (const [index, pastLine] of past.trimEnd().split("\n").entries()) {
-        const reply = parseReply(this.request(`[${slot.number},0,${pastLine}${index === 0 ? `,${this.recipe}` : ""}]`));
+    if (past !== "" && held !== past) {
+      const from = held !== undefined && past.startsWith(held) ? held.length : 0;
+      for (const [index, pastLine] of past.slice(from).trimEnd().split("\n").entries()) {
+        const recipe = from === 0 && index === 0 ? `,${this.recipe}` : "";
+        const reply = parseReply(this.request(`[${slot.number},0,${pastLine}${recipe}]`));
         if (reply.fault !== undefined || reply.asks !== undefined)
           throw new Misstep("is not deterministic: the same steps gave another result");
       }
@@ -347,14 +343,11 @@ function applyRemarks(remarks: NonNullable<NodeReply["remarks"]>, host: Diagnost
 
 /** Applies a reply's effects, up to the first that `out` rejects. */
 function applyEffects(
-  { state = null }: NodeReply,
   replyText: string,
   out: AnyOut,
   detail: Detail,
   peers: readonly NodeId[],
 ): Rejection | undefined {
-  // Refuses excessive nesting and `__proto__` fields.
-  if (detail > 0) frozenCopy(state, "state");
   for (let from = replyText.indexOf("\n") + 1, count = 1; from > 0; count++) {
     if (count > nodeLimits.effectsInCall) throw malformedReplyError();
     const next = replyText.indexOf("\n", from) + 1;
@@ -394,15 +387,25 @@ function applyEffect(line: string, out: AnyOut): void {
   else out.cancelTimer(String(effect[1]));
 }
 
-function applyPatch(before: Data, patch: Patch | undefined, depth = 0): Data {
+/** @param label how an error names the value */
+function applyPatch(before: Data, patch: Patch | undefined, label: string, depth = 0): Data {
   if (patch === undefined) return before;
   if (!Array.isArray(patch) || depth > 200) throw malformedReplyError();
-  if (patch[0] === "value") return frozenCopy(patch[1] as Data, "the view");
+  if (patch[0] === "value") return frozenCopy(patch[1] as Data, label);
   if (patch[0] === "list" && Array.isArray(before) && Array.isArray(patch[2])) {
     // Spreading is quick for a frozen list, and `slice` is not.
     const items = [...(before as readonly Data[])];
     if (patch[1] < items.length) items.length = Math.max(0, Math.trunc(patch[1]));
-    for (const item of patch[2] as readonly Data[]) items.push(frozenCopy(item, "the view"));
+    for (const item of patch[2] as readonly Data[]) items.push(frozenCopy(item, label));
+    return Object.freeze(items);
+  }
+  if (patch[0] === "items" && Array.isArray(before) && isObject(patch[2])) {
+    const items = [...(before as readonly Data[])];
+    for (const [index, itemPatch] of Object.entries(patch[2] as { readonly [index: string]: Patch })) {
+      if (!/^\d+$/.test(index) || Number(index) > items.length) throw malformedReplyError();
+      items[Number(index)] = applyPatch(items[Number(index)] ?? null, itemPatch, label, depth + 1);
+    }
+    if (patch[1] < items.length) items.length = Math.max(0, Math.trunc(patch[1]));
     return Object.freeze(items);
   }
   if (patch[0] !== "fields" || !isObject(before) || !isObject(patch[1])) throw malformedReplyError();
@@ -410,7 +413,7 @@ function applyPatch(before: Data, patch: Patch | undefined, depth = 0): Data {
   for (const field in before) fields[field] = before[field]!;
   for (const [field, fieldPatch] of Object.entries(patch[1] as { readonly [field: string]: Patch })) {
     if (field === "__proto__") throw malformedReplyError();
-    fields[field] = applyPatch(Object.hasOwn(before, field) ? before[field]! : null, fieldPatch, depth + 1);
+    fields[field] = applyPatch(Object.hasOwn(before, field) ? before[field]! : null, fieldPatch, label, depth + 1);
   }
   return Object.freeze(fields);
 }

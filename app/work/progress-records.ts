@@ -10,6 +10,7 @@ import type {
 import { newlyCompletedTasks, type ChapterTasks } from "../course/completion";
 import { doneRecordOf, hasCurrentRecord, readEarnedTasks } from "./completed-tasks";
 import { attemptsIn, practicePath, withAttempts } from "./practice";
+import { isShortAnswer } from "../course/notebook-ids";
 import { isPrediction, applyProgressChange, parseProgress } from "./progress";
 import { WorkRecord, type SaveErrorHandler } from "./json-file";
 import { donePath, predictionsPath } from "./record-paths";
@@ -46,7 +47,7 @@ export class ProgressRecords {
       Object.hasOwn(earned, chapter.id) ? { ...chapter, earlierTasks: earned[chapter.id] } : chapter,
     );
     const news = standings.flatMap((chapter) => {
-      const tasks = newlyCompletedTasks(chapter);
+      const tasks = isShortAnswer(chapter.id) ? null : newlyCompletedTasks(chapter);
       return tasks === null ? [] : [[chapter.id, [tasks]] as const];
     });
     if (news.length > 0 || (Object.keys(earned).length > 0 && !(await hasCurrentRecord(this.store))))

@@ -9,7 +9,7 @@ import { isSameChoice } from "../draw/units";
 
 /** A question to answer before a run, and what was answered. */
 export interface Prediction {
-  /** `NN-slug/name`, the key under which the answer is stored. */
+  /** `NN-slug/name`, or `q-slug/name` in a short answer: the key under which the answer is stored. */
   readonly id: string;
   readonly question: string;
   readonly choices: readonly string[];
@@ -33,8 +33,8 @@ export function predict(prediction: Prediction): void {
 /** The question as a drawing. */
 export function predictionDrawing(prediction: Prediction): Drawing {
   const { id, question, choices, confidence } = prediction;
-  if (!/^\d\d-[a-z0-9-]+\/[a-z0-9-]+$/.test(id))
-    throw new RangeError(`id is ${JSON.stringify(id)}; it must look like NN-slug/name`);
+  if (!/^(?:\d\d|q)-[a-z0-9-]+\/[a-z0-9-]+$/.test(id))
+    throw new RangeError(`id is ${JSON.stringify(id)}; it must look like NN-slug/name or q-slug/name`);
   if (choices.length < 2) throw new RangeError(`choices has ${choices.length}; it must have two or more`);
   const ownChoice = resolveChoice(prediction);
   if (confidence !== undefined && !(confidence >= 0 && confidence <= 100)) {

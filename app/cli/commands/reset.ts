@@ -1,5 +1,6 @@
 /** `distlab reset`: resets chapters, exercises or predictions, and backs up the learner's version. */
 import type { Command } from "commander";
+import { isShortAnswer } from "../../course/notebook-ids";
 import { answerPath, createStubReader } from "../../work/disk/answers";
 import { readIfPresent, toUnixLineEndings } from "../../work/disk/files";
 import { openLearnersWork } from "../../work/disk/grader";
@@ -27,7 +28,10 @@ export function define(command: Command, context: Context): void {
 
 async function resetPredictions(args: readonly string[], context: Context): Promise<void> {
   const { out } = context;
-  const chapters = new Set((await resolveExerciseIds(context, args, true)).map((id) => id.split("/")[0]));
+  // A short answer has no exercises by which it could be found.
+  const others = args.filter((arg) => !isShortAnswer(arg));
+  const exercises = others.length === 0 ? [] : await resolveExerciseIds(context, others, true);
+  const chapters = new Set([...exercises, ...args.filter(isShortAnswer)].map((id) => id.split("/")[0]));
   const isSelected = ({ id }: { readonly id: string }): boolean => args.length === 0 || chapters.has(id.split("/")[0]);
   const { records } = openLearnersWork(courseFoldersOf(context), saveFailureReporter(context));
   const selectedPredictions = (await records.predictions()).filter(isSelected);

@@ -32,4 +32,9 @@ describe("predict", () => {
     expect(() => predictionDrawing({ ...question, confidence: 120 })).toThrow("confidence is 120");
     expect(() => predictionDrawing({ ...question, id: "5/x" })).toThrow("it must look like NN-slug/name");
   });
+
+  test("a short answer's question has an id of that page", () => {
+    const bundle = predictionDrawing({ ...question, id: "q-gfs/replica" }).toMimeBundle();
+    expect(bundle["application/vnd.distlab.predict+json"]).toMatchObject({ id: "q-gfs/replica" });
+  });
 });

@@ -219,6 +219,9 @@ test("reset takes predictions back, those of a chapter or all, and keeps them", 
   expect((await type("reset", "--predictions", "05")).out).toContain("no predictions to reset");
   expect((await type("reset", "--predictions", "nowhere")).exitCode).toBe(2);
   expect((await type("reset", "--predictions")).out).toContain("1 prediction is reset");
+  writeFileSync(path, JSON.stringify({ [ours]: made(ours), "q-gfs/replica": made("q-gfs/replica") }));
+  await type("reset", "--predictions", "q-gfs");
+  expect(JSON.parse(readFileSync(path, "utf8"))).toEqual({ [ours]: made(ours) });
 });
 
 test("solution waits for a pass, or for --show", async () => {

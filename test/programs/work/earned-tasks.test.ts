@@ -39,6 +39,17 @@ async function isDone(store: MemoryStore, added = ["new"], points = 10): Promise
   return chapterCompletionOf(standing!).done;
 }
 
+test("an answered prediction completes a chapter, but no short answer", async () => {
+  const store = new MemoryStore({});
+  const pages = [chapter, "q-gfs"].map((id) => ({
+    id,
+    exercises: [],
+    predictions: [{ id: `${id}/a`, answered: true }],
+  }));
+  await new ProgressRecords(store).withEarnedTasks(pages);
+  expect(Object.keys(JSON.parse((await store.read(donePath))!.text))).toEqual(["format", chapter]);
+});
+
 test("a new learner needs today's tasks, and keeps the ✓ when the chapter gains another", async () => {
   const store = await newWork();
   expect(await isDone(store)).toBe(false);

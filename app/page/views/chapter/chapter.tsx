@@ -206,7 +206,7 @@ export function ChapterView({ id, onMenu }: { id: string; onMenu: () => void }):
         ) : null}
         <ChapterFacts chapter={chapterInfo} />
         {ready ? <Cells chapter={chapter} /> : null}
-        {ready && chapterInfo !== undefined && !chapterInfo.own ? (
+        {ready && chapterInfo?.own === false && !isShortAnswer(id) ? (
           <RemainingTasks chapter={chapter} chapterInfo={chapterInfo} />
         ) : null}
         {ready ? <LabOffers chapter={chapter} /> : null}

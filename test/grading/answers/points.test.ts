@@ -120,6 +120,21 @@ test("the capstone takes an answer with all points, or else the solution, or els
   expect(loadAnswer.mock.calls.map(([, path]) => path)).toEqual([passing, grading.exerciseFiles(root, vote).solution]);
 });
 
+test("the capstone marks an answer whose check did not finish, and runs two judges at a time", async () => {
+  const root = handedIn({});
+  vi.spyOn(loader, "courseRoot").mockReturnValue(root);
+  let [running, most] = [0, 0];
+  vi.spyOn(checker, "checkFile").mockImplementation(async ({ id }) => {
+    most = Math.max(most, ++running);
+    await Promise.resolve();
+    running -= 1;
+    return id === "09-sharding/hash-ring" ? labResult([4], { unjudged: true }) : labResult([4, 4, 3]);
+  });
+  const { parts } = await capstone();
+  expect(parts.filter(({ unjudged }) => unjudged).map(({ exercise }) => exercise)).toEqual(["09-sharding/hash-ring"]);
+  expect(most).toBe(2);
+});
+
 describe("the capstone's judge", () => {
   const ring = "09-sharding/hash-ring";
 

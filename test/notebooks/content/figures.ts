@@ -96,9 +96,9 @@ export function outcomeFaults(id: string, notebook: Notebook): readonly string[]
   const statements = cells.flatMap(({ kind, source }) =>
     kind === "code" ? statementsOf(source).map((one) => ({ ...one, text: source.slice(one.from, one.to) })) : [],
   );
-  // The option may stand in a helper or in shared options.
+  // The option may stand in a helper or in shared options. A narrator reports the change in its own ending.
   const carriers = statements
-    .filter(({ text }) => /\boutcome\b/.test(text))
+    .filter(({ text }) => /\boutcome\b|\bplayer\(.*\bnarrator\b/.test(text))
     .flatMap(({ declares }) => [...declares.keys()]);
   const hasOutcome = ({ source }: Cell): boolean =>
     source.split(/\W+/).some((word) => word === "outcome" || carriers.includes(word));

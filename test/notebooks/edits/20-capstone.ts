@@ -1,6 +1,39 @@
 import type { Edit } from "../edits";
 
+/** With this rule of the snapshot read removed, the last table of audits has a wrong one. */
+const wrongAudit = (invited: string, cell: string, ...replace: Edit["replace"]): Edit => ({
+  invited,
+  cell,
+  replace,
+  run: "commit-wait",
+  shows: /✗ (\d+ \+ \d+ = |a finished transfer is missed)/,
+});
+const takeLocks = "  yield* lockBoth(from, to, amount);\n";
+
 export const edits: Edit[] = [
+  wrongAudit(
+    "one-moment",
+    "snapshot",
+    [takeLocks, ""],
+    ["  yield* decideAndFinish", `${takeLocks}  yield* decideAndFinish`],
+  ),
+  wrongAudit("one-moment", "snapshot", ['"Bob").read({ timestamp })', '"Bob").read({ timestamp: yield* now() })']),
+  wrongAudit("one-moment", "snapshot", ["version.timestamp <= timestamp", "true"]),
+  wrongAudit("version-on-its-way", "snapshot-waits", ["if (account.lock !== null) return notYet;", ""]),
+  wrongAudit("past-and-future", "commit-wait", ["yield* node.sleep(2 * errorMs);", ""]),
+  wrongAudit("past-and-future", "commit-wait", ["2 * errorMs", "errorMs"]),
+  wrongAudit("past-and-future", "commit-wait", [" + errorMs", ""]),
+  {
+    // Another amount or balance is no mistake.
+    invited: "one-transfer",
+    cell: "two-shards",
+    replace: [
+      ["amount: 30", "amount: 20"],
+      ["openingBalance = 100", "openingBalance = 50"],
+    ],
+    run: "two-writes",
+    shows: /30 +70 +✓/,
+  },
   {
     invited: "atomic-commitment",
     cell: "two-writes",
@@ -8,7 +41,7 @@ export const edits: Edit[] = [
       ["  yield* shardOf(to).add({ amount });\n", ""],
       ["  yield* shardOf(from)", "  yield* shardOf(to).add({ amount });\n  yield* shardOf(from)"],
     ],
-    shows: /shardA\.add +100 +130 +✗/,
+    shows: /shardB\.add +100 +130 +✗/,
   },
   { invited: "who-decides", cell: "dead-teller", replace: [["slider(365,", "slider(385,"]], shows: /wife is told 130/ },
   {
@@ -86,15 +119,15 @@ export const edits: Edit[] = [
   },
   {
     // Another amount is no mistake, and the picture follows it.
-    invited: "transfer-setting",
-    cell: "transfer",
+    invited: "one-transfer",
+    cell: "two-shards",
     replace: [["amount: 30", "amount: 20"]],
     run: "torn-figure",
     shows: /sends Bob 20 euros\nAnn: .* 80 from[^]*Bob: .* 120 from/,
   },
   {
-    invited: "transfer-setting",
-    cell: "transfer",
+    invited: "one-transfer",
+    cell: "two-shards",
     replace: [["amount: 30", "amount: 20"]],
     run: "alone",
     shows: /Ann's account, -20 +✓.*\nBob's account, \+20 +✓/,

@@ -1,7 +1,18 @@
 /** Chapter 20's ending is true with every right answer, with wrong rules, and with further faults. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { bankMap, crash, hash32, hashUnit, narrate, partition, randomFaults, shardedBankWith, simulate } from "distlab";
+import {
+  bankMap,
+  crash,
+  cutLinks,
+  hash32,
+  hashUnit,
+  narrate,
+  partition,
+  randomFaults,
+  shardedBankWith,
+  simulate,
+} from "distlab";
 import type { Capstone, CapstonePart, Drawing, HashRingAnswer, Narrator, Run } from "distlab";
 import { transformSync } from "esbuild";
 import { describe, expect, test } from "vitest";
@@ -38,7 +49,7 @@ function endingOf(changes: Partial<Capstone> = {}) {
   return { run, narrator, left: left?.toMimeBundle()["text/markdown"] as string | undefined };
 }
 
-const groupOf = (name: string): string[] => [1, 2, 3].map((number) => `${name === "Ann" ? "B" : "A"}${number}`);
+const groupOf = (name: string): string[] => [1, 2, 3].map((number) => `${name === "Ann" ? "A" : "B"}${number}`);
 const hasDecision = (state: { log: unknown }): boolean => JSON.stringify(state.log).includes('"decide"');
 const sentIn = ({ step }: Seen) => step.find(({ kind }) => kind === "send");
 
@@ -50,7 +61,7 @@ function claimsWith(accountOf: (name: string) => { balance: number; lock: { amou
     state.role === "leader" && groupOf(name).includes(node);
   return [
     [
-      /Ann sends Bob 30 euros\. Your hash ring has put Ann on shard B, and Bob on shard A\./,
+      /Ann sends Bob 30 euros\. Your hash ring has put Ann on shard A, and Bob on shard B\./,
       (seen) => groupOf(sentIn(seen).message.operation.key).includes(sentIn(seen).to),
     ],
     [
@@ -104,8 +115,16 @@ function claimsWith(accountOf: (name: string) => { balance: number; lock: { amou
       (_, ...sum) => String(sum) === String([ann.balance, bob.balance, total]),
     ],
     [
-      /and only the lock on (\w+)'s account keeps customers from seeing that\./,
-      (_, name) => total + accountOf(name).lock!.amount === 200,
+      /and the other (\d+) euros are in the lock on (\w+)'s account\./,
+      (_, euros, name) => accountOf(name).lock!.amount === +euros && total + +euros === 200,
+    ],
+    [
+      /but the lock on (\w+)'s account has yet to take (\d+) euros from it\./,
+      (_, name, euros) => accountOf(name).lock!.amount === -euros && total - +euros === 200,
+    ],
+    [
+      /Every euro is there, and the next teller will finish\./,
+      () => total !== 200 && total + (ann.lock?.amount ?? 0) + (bob.lock?.amount ?? 0) === 200,
     ],
     [
       /(\w+) hears from the new leader\. Your appendEntries\(\) deletes a request that \1 accepted but never committed\./,
@@ -137,8 +156,11 @@ function claimsWith(accountOf: (name: string) => { balance: number; lock: { amou
       ({ state }, node) => state(node).asked || state(node).answered < (node === "x" ? 1 : 2),
     ],
     [
-      /(\w+)'s shard can answer nothing until two of its servers run\./,
-      ({ state }, name) => groupOf(name).filter(state).length < 2,
+      /(\w+)'s shard can answer nothing until two of its servers reach each other\./,
+      ({ state, isCut }, name) =>
+        groupOf(name)
+          .filter(state)
+          .every((one, at, running) => running.slice(at + 1).every((other) => isCut(one, other) || isCut(other, one))),
     ],
     [
       /A shard has no working leader, so the money cannot be counted yet\./,
@@ -201,7 +223,7 @@ describe("with right answers, three faults strike, every rule is named, and no e
   );
 });
 
-test("Ann is on shard B and Bob on shard A, with the library's ring and with a hundred others", () => {
+test("before the chapter swaps the names, Ann is on shard B and Bob on A, with the library's ring and with a hundred others", () => {
   const rings = Array.from({ length: 100 }, (_, salt): HashRingAnswer => ({
     createRing: (nodes) => ({
       find: (keys) => keys.map((key) => nodes.toSorted((a, b) => hashUnit(a + key, salt) - hashUnit(b + key, salt))),
@@ -232,14 +254,37 @@ describe("a worse storm", () => {
 
   test("a shard that restarts without a leader has lost no money", () => {
     const restarts = groupOf("Bob").map((node) => crash(node, { atMs: 3000, restartAtMs: 3010 }));
-    const cuts = ["A1", "A2"].map((node) => partition([[node]], { atMs: 3000 }));
+    const cuts = ["B1", "B2"].map((node) => partition([[node]], { atMs: 3000 }));
     expect(storyWith([...restarts, ...cuts])).toMatch(/cannot be counted yet\.$/);
   });
 
   test("a shard without a majority makes the teller wait", () => {
-    expect(storyWith(["A1", "A2"].map((node) => crash(node, { atMs: 1500 })))).toContain(
+    expect(storyWith(["B1", "B2"].map((node) => crash(node, { atMs: 1500 })))).toContain(
       "Bob's shard can answer nothing",
     );
+  });
+
+  /** The time just after the storm's first sentence that matches. */
+  function justAfter(sentence: RegExp): number {
+    const { run, narrator } = endingOf();
+    return narrate(run, narrator).stops.find(({ text }) => sentence.test(text))!.moment.at + 1;
+  }
+
+  test("if both tellers crash, the ending says that the missing money is in a lock", () => {
+    expect(storyWith([crash("y", { atMs: justAfter(/whole again/) })])).toMatch(
+      /= 170, and the other 30 euros are in the lock on Bob's account\. Every euro is there, and [^.]*\.$/,
+    );
+  });
+
+  test("if Ann's second leader is cut off, that is told once, and the ending says why a teller waits", () => {
+    const { run, narrator } = endingOf();
+    const told = narrate(run, narrator).stops.map(({ text }) => text);
+    const leader = /(\w+) now leads Ann's shard/.exec(told.join())![1]!;
+    const others = run.nodes.filter((node) => node !== leader);
+    const atMs = justAfter(/whole again/);
+    const story = storyWith([cutLinks([leader], others, { atMs }), cutLinks(others, [leader], { atMs })]);
+    expect(story.split("whole again")[1]!.match(/cuts off|is cut|no longer get through/g)).toEqual(["cuts off"]);
+    expect(story).toMatch(/Ann's shard can answer nothing until two of its servers reach each other\.$/);
   });
 
   test.each([...Array(30).keys()])("random faults %d lose no money", { tags: "release" }, (seed) => {
@@ -259,6 +304,14 @@ describe("the exercises that are left", () => {
     const { run, narrator, left } = endingOf({ parts });
     expect(left).toBeUndefined();
     expect(narrate(run, narrator).stops.filter(({ text }) => /course's|router/.test(text))).toEqual([]);
+  });
+
+  test("an answer whose check did not finish is not said to lack points", () => {
+    const [first] = allPassed;
+    const parts = allPassed.with(0, { ...first!, whose: "the solution", score: "0 of 10", unjudged: true });
+    const { left } = endingOf({ parts });
+    expect(left).toMatch(/\(chapter 09\): not judged yet; run the cell again$/);
+    expect(left).not.toMatch(/lack|0 of 10/);
   });
 
   test("each unfinished one has its points, a link to its task, and no credit", () => {

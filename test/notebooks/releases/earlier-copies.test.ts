@@ -27,6 +27,7 @@ const chaptersByRelease = {
   "0.6.0": ["10-cap", "13-paxos", "15-raft-log"],
   "0.7.0": ["02-eight-fallacies", "03-building-blocks", "18-sagas"],
   "0.8.0": ["19-real-systems", "20-capstone", "28-design-a-service"],
+  "0.9.0": ["20-capstone"],
 };
 /** The copies that are also run, which takes up to two minutes each: one of each release, and the most changed ones. */
 const runCopies = new Set([
@@ -38,6 +39,7 @@ const runCopies = new Set([
   "03-building-blocks of 0.7.0",
   "19-real-systems of 0.8.0",
   "28-design-a-service of 0.8.0",
+  "20-capstone of 0.9.0",
 ]);
 
 /** Of every four cells, one gets a note, one is edited, and one gets a cell that uses its constants. */
@@ -101,7 +103,7 @@ async function expectRunningUpdate(version: string, chapter: string, learner: st
   expect(unexpected, `the notice says: ${news}`).toEqual([]);
   expect(JSON.stringify(failures.slice(0, 1))).not.toContain("Cannot find name");
   // No name has changed its type since 0.6.0, so from then on all edits run.
-  expect(["0.6.0", "0.7.0", "0.8.0"].includes(version) ? failures : []).toEqual([]);
+  expect(["0.6.0", "0.7.0", "0.8.0", "0.9.0"].includes(version) ? failures : []).toEqual([]);
   expect(await failuresIn(earlier, learner)).toEqual([]);
 }
 

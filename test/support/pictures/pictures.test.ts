@@ -95,7 +95,7 @@ test("the last storm, with a reader's own rule", async () => {
   const cell = cellOf(page, "my-parts");
   await scrollTo(cell);
   await cell.getByRole("button", { name: /^Run/ }).first().click();
-  await cell.getByText("which lack some points").waitFor();
+  await cell.getByText("ran in place of these answers").waitFor();
   await page.addStyleTag({ content: '.cells [data-cell]:not([data-cell="my-parts"]) { display: none !important }' });
   const player = cell.locator(".dlp");
   await scrollTo(player);

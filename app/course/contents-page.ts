@@ -49,7 +49,9 @@ export function contentsOf(root: string): string {
     "On GitHub, these notebooks are still pages. [`npm start`](../README.md#start) opens them with their controls and " +
       "moving pictures. A chapter's time is an estimate for its main path, without the exercises.",
     ...parts,
-    ...(answers.length === 0 ? [] : ["## Short answers", "Each takes five minutes.", ...answers]),
+    ...(answers.length === 0
+      ? []
+      : ["## Short answers", "Each takes five minutes, or fifteen for a classic paper.", ...answers]),
   ];
   return `${blocks.join("\n\n")}\n`;
 }

@@ -37,6 +37,13 @@ test("each of the 8 + 22 lectures and 12 chapters names sections that exist, or 
   expect(places.filter((one) => one !== "not covered").flatMap(unknownIn)).toEqual([]);
 });
 
+test("each of the seven papers has a page, or sections that exist", () => {
+  const table = /^\| paper .*\n.*\n((?:\|.*\n)+)/m.exec(text)![1]!.trim();
+  const places = table.split("\n").map((row) => row.split("|")[2]!.trim());
+  expect(places).toHaveLength(7);
+  expect(places.filter((one) => !one.includes("](../notebooks/q-")).flatMap(unknownIn)).toEqual([]);
+});
+
 test("each short answer exists", () => {
   const paths = [...text.matchAll(/\]\(\.\.\/(notebooks\/[^)]+)\)/g)].map(([, path]) => path!);
   expect(paths.length).toBeGreaterThan(0);

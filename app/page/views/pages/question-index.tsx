@@ -98,7 +98,10 @@ export function Questions({ onMenu }: { onMenu: () => void }): JSX.Element {
   return (
     <PlainPage name="questions" title="Questions and answers" isBusy={result === null} onMenu={onMenu}>
       <style>{style}</style>
-      <p class="soft">A short answer takes five minutes, and shows its reason in a run that you can change.</p>
+      <p class="soft">
+        A short answer shows its reason in a run that you can change. It takes five minutes, or fifteen for a classic
+        paper.
+      </p>
       {result === null ? null : "failed" in result ? (
         <LoadErrorBanner subject="The questions" reason={result.failed} load={load} />
       ) : (

@@ -114,7 +114,7 @@ function removePart(options: ExploreOptions, own: Exploration, part: ReturnType<
   const knockedOut = [...(options.knockedOut ?? []), ...(guard === undefined ? [] : [guard])];
   const exploration = searchForFailure({ ...options, knockedOut, ...changed });
   const { protocol: _, ...bounds } = changed;
-  const hasOwnBounds = Object.keys(bounds).length > 0 && exploration.bounds !== own.bounds;
+  const hasOwnBounds = Object.keys(bounds).length > 0 && exploration.boundsWithAllGuards !== own.boundsWithAllGuards;
   return { name, exploration, hasOwnBounds };
 }
 

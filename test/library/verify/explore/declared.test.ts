@@ -107,6 +107,17 @@ test("the drawing has the verdict, the bounds that defaults hide, and the failin
   expect(String(cutShort)).not.toContain("✓");
 });
 
+test("a part gets a note only if its bounds differ from the check's", () => {
+  const notesWith = (more: object) => {
+    const parts = [{ guard: "stops after two", ...more }];
+    return String(verdictTable(checkContract(system, { ...options, assumes: {}, parts }).parts)).match(
+      /^\(1\) Bounds/m,
+    );
+  };
+  expect(notesWith({ properties: [atMostTwo] })).toBeNull();
+  expect(notesWith({ faults: { drops: 1 } })).not.toBeNull();
+});
+
 test("a comparison has a row for each variant, and states shared bounds once", () => {
   const [calm, crashing] = [{}, faults].map((bounds) => explore({ protocol: system, ...options, faults: bounds }));
   expect(String(verdictTable({ calm: calm!, crashing: crashing! }))).toMatch(

@@ -10,6 +10,8 @@ import { startSharingKernel, type SharingKernel } from "../../support/shared-com
 export interface Found {
   /** The constant that holds the check. */
   readonly name: string;
+  /** The id of the cell that declares it. */
+  readonly cell?: string;
   readonly bounds: string;
   readonly assumes: Readonly<Record<string, string>>;
   readonly verdicts: readonly { readonly property: string; readonly kind: string; readonly outcome: string }[];
@@ -63,7 +65,8 @@ export async function runDeclaredChecks({ cells }: Notebook): Promise<readonly F
       await printedBy(kernel, cell.source);
       if (!targets.includes(cell)) continue;
       const names = [...cell.source.matchAll(/^const (\w+)\b/gm)].map(([, name]) => name!);
-      found.push(...(JSON.parse(await printedBy(kernel, reportingCell(names))) as Found[]));
+      const checks = JSON.parse(await printedBy(kernel, reportingCell(names))) as Found[];
+      for (const check of checks) found.push({ ...check, cell: cell.id });
     }
   } finally {
     await kernel.shutdown();

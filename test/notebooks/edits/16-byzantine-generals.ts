@@ -1,6 +1,25 @@
 /** What chapter 16 invites its reader to change. */
 import type { Edit } from "../edits";
 
+const commitWait = 'if (server.count("Commit", request) < server.quorum) return;';
+const prepareWait = 'if (server.count("Prepare", request) < server.quorum) return;';
+const paidTwice = /✗ B and D execute “pay Carol”, but C executes “pay Bob”/;
+
+const ofCommitStep = (replace: Edit["replace"], shows: RegExp, run = "commit-step"): Edit => ({
+  invited: "proof-survives",
+  cell: "commit-step",
+  replace,
+  run,
+  shows,
+});
+const ofSummary = (replace: Edit["replace"], shows: RegExp): Edit => ({
+  invited: "summary-text-pbft",
+  cell: "summary-code-pbft",
+  replace,
+  run: "summary-check-pbft",
+  shows,
+});
+
 export const edits: Edit[] = [
   {
     invited: "tie",
@@ -44,5 +63,34 @@ export const edits: Edit[] = [
     replace: [["state.plan = isVoting", 'if (believe(state, ["A"]) === "attack") state.plan = isVoting']],
     run: "summary-check",
     shows: /all loyal generals retreat +✗[^]*✗ seven generals/,
+  },
+  ofCommitStep([["server.keepProof(request);", ""]], paidTwice, "commit-survives"),
+  ofCommitStep([[commitWait, commitWait.replace("server.quorum", "2")]], paidTwice),
+  ofCommitStep([[prepareWait, `server.tellAll("Commit", request); ${prepareWait}`]], paidTwice),
+  ofCommitStep([['server.tellAll("Commit", request);', ""]], /✗ B, C and D execute nothing/),
+  ofSummary([["votesNeeded = 3", "votesNeeded = 2"]], /^prepared servers have the same request +✗/m),
+  ofSummary([["votesNeeded = 3", "votesNeeded = 4"]], /^another server lies +✗/m),
+  ofSummary(
+    [['count("Commit") >= votesNeeded', 'count("Commit") >= 2']],
+    /^f \+ 1 are prepared before one executes +✗/m,
+  ),
+  ofSummary([["state.proposal === null", "true"]], /^the primary proposes twice +✗/m),
+  ofSummary([['from === "A"', "true"]], /^another server lies +✗/m),
+  // A right rewrite keeps its ticks.
+  ofCommitStep(
+    [
+      [commitWait, 'if (server.count("Commit", request) >= 3)'],
+      ["{ slowFromMs: 0 });", "{ slowFromMs: 0 }); showViewChange(voteTwice, { slowFromMs: 25 });"],
+    ],
+    /^[^✗]*✓ B, C and D execute “pay Carol”[^✗]*✓ B, C and D execute “pay Bob”[^✗]*$/,
+  ),
+  {
+    invited: "summary-text-pbft",
+    cell: "summary-check-pbft",
+    replace: [
+      ['["pay Bob", "pay Carol"]', '["pay Dan", "pay Eve"]'],
+      ["Four servers, and the primary lies", "Other requests"],
+    ],
+    shows: /^Other requests[^✗?]*What each part is for/,
   },
 ];

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { test } from "vitest";
 import { readNotebook } from "../../../app/notebook/notebook";
 import { summaryCellsOf } from "../../../app/notebook/summary-section";
-import { declaresCheck, faultsOf, recordOf, runDeclaredChecks } from "../content/declared-checks";
+import { declaresCheck, faultsOf, recordOf, runDeclaredChecks, type Found } from "../content/declared-checks";
 import { sampledIf } from "../../support/sample";
 
 const folder = join(import.meta.dirname, "../../../notebooks");
@@ -19,11 +19,14 @@ for (const file of readdirSync(folder).filter((name) => name.endsWith(".ipynb"))
   const id = file.replace(".ipynb", "");
   test.concurrent(id, sampledIf(id === "q-conditional-write"), async ({ expect }) => {
     const summary = summaryCellsOf(notebook.cells);
-    const prose = (summary.some(declaresCheck) ? summary : notebook.cells).filter(({ kind }) => kind === "markdown");
+    const proseFor = ({ cell }: Found): string =>
+      (summary.some((one) => one.id === cell) ? summary : notebook.cells)
+        .flatMap(({ kind, source }) => (kind === "markdown" ? [source] : []))
+        .join("\n");
     const checks = await runDeclaredChecks(notebook);
     const record = checks.map(recordOf).join("\n");
     expect(checks, "a declared check must be the value of a top-level const").not.toEqual([]);
-    const faults = checks.flatMap((check) => faultsOf(check, prose.map(({ source }) => source).join("\n")));
+    const faults = checks.flatMap((check) => faultsOf(check, proseFor(check)));
     expect(faults.length, `${faults.join("\n\n")}\n\n${record}\nfaults`).toBe(0);
     await expect(record).toMatchFileSnapshot(`records/${id}.txt`);
   });

@@ -38,6 +38,8 @@ export type IntervalsOptions = FigureOptions & { readonly rows: readonly Row[] }
     lines: readonly Instant[];
     /** Periods that are shaded across all rows. */
     bands: readonly Span[];
+    /** The figure in words, for a terminal and a screen reader. Default: a list of all its items with their times. */
+    description: string;
     /** The unit of time. The axis has numbered ticks only if a unit is given. */
     unit: string;
     /** The start of the axis; `to` is its end. A bar that goes on beyond it ends in a point. Default: everything is shown. */
@@ -82,6 +84,7 @@ const checkOptions = is.record(
     ),
     lines: is.listOf(is.record({ at: is.finite }, labelFields), 0, 40),
     bands: is.listOf(checkSpan(labelFields), 0, 40),
+    description: is.displayText,
     unit: is.displayText,
     from: is.finite,
     to: is.finite,
@@ -414,7 +417,8 @@ export const intervals: FigureKind<IntervalsOptions> = {
     return best.sheets;
   },
   isReadAsList: true,
-  describe({ rows, arrows = [], lines = [], bands = [], unit }) {
+  describe({ rows, arrows = [], lines = [], bands = [], unit, description }) {
+    if (description !== undefined) return [description];
     const formatTime = (at: number): string => withUnit(exactNumber(at), unit);
     const describeItem = (item: Span | Instant): string => {
       const when =

@@ -161,3 +161,12 @@ test("an arrow between time lines can be a plain line", () => {
   const cut = figure.intervals({ rows, arrows: [{ from: ["A", 1], to: ["B", 2], heads: 0 }] });
   expect(String(cut)).toContain("A at 1 — B at 2");
 });
+
+test("a time line's description replaces the list of its items, in a terminal and for a screen reader", () => {
+  const rows = [{ name: "A", bars: [{ from: 123, to: 456 }] }];
+  const described = figure.intervals({ rows, description: "One outage", caption: "A fails." });
+  expect(figure.intervals({ rows }).toSvg()).toContain("from 123 to 456");
+  expect(described.toMimeBundle()["text/plain"]).toBe("A fails.\n\nOne outage");
+  expect(described.toSvg()).toContain("One outage");
+  expect(described.toSvg()).not.toContain("from 123 to 456");
+});

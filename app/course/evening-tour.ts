@@ -37,7 +37,7 @@ const stops: readonly TourStop[] = [
     opening:
       "Bob sells bicycles online, and tonight you help his shop to grow. It begins on one small machine, which runs both his program and his database.",
     minutes: 10,
-    endHeading: "How long does a customer wait?",
+    endHeading: "How often is the shop closed?",
   },
   {
     id: "lost-message",
@@ -47,7 +47,7 @@ const stops: readonly TourStop[] = [
     description:
       "A second machine needs a copy of the data. One database sends a row to another, hears nothing, and has to decide whether to send it again.",
     opening:
-      "A larger machine serves more customers, but a broken disk would still lose all of Bob's data. So he copies his database to a second machine, and every change now has to cross a network.",
+      "The shop now serves every customer, but one broken disk would still lose all of Bob's data. So he copies his database to another machine, and every change now has to cross a network.",
     minutes: 25,
     endHeading: "Two requests at once",
   },

@@ -27,7 +27,7 @@ const chaptersByRelease = {
   "0.6.0": ["10-cap", "13-paxos", "15-raft-log"],
   "0.7.0": ["02-eight-fallacies", "03-building-blocks", "18-sagas"],
   "0.8.0": ["19-real-systems", "20-capstone", "28-design-a-service"],
-  "0.9.0": ["20-capstone"],
+  "0.9.0": ["01-why-distribute", "06-failure-detection", "09-sharding", "16-byzantine-generals", "20-capstone"],
 };
 /** The copies that are also run, which takes up to two minutes each: one of each release, and the most changed ones. */
 const runCopies = new Set([
@@ -39,18 +39,23 @@ const runCopies = new Set([
   "03-building-blocks of 0.7.0",
   "19-real-systems of 0.8.0",
   "28-design-a-service of 0.8.0",
-  "20-capstone of 0.9.0",
+  ...chaptersByRelease["0.9.0"].map((chapter) => `${chapter} of 0.9.0`),
 ]);
 
-/** Of every four cells, one gets a note, one is edited, and one gets a cell that uses its constants. */
-const withReadersWork = (cells: readonly Cell[]): readonly Cell[] =>
+/**
+ * Of every four cells, one gets a note, one is edited, and one gets a cell that uses its constants.
+ * @param usesAll whether every cell gets such a cell, which then uses its functions too
+ */
+const withReadersWork = (cells: readonly Cell[], usesAll: boolean): readonly Cell[] =>
   cells.flatMap((cell, index): Cell[] => {
+    const names = namesDeclaredIn(cell).filter(
+      (name) => cell.source.includes(`const ${name} `) || (usesAll && cell.source.includes(`function ${name}(`)),
+    );
+    const own = { ...cell, id: `mine-${index}`, metadata: {}, source: `void [${names.join()}]; // MINE ${index}.` };
+    const added = index % 4 === 2 || (usesAll && names.length > 0) ? [own] : [];
     if (index % 4 === 0)
-      return [cell, { ...cell, id: `note-${index}`, kind: "markdown", metadata: {}, source: `NOTE ${index}.` }];
-    if (index % 4 === 1) return [{ ...cell, source: `${cell.source}\n// MINE ${index}.` }];
-    const names = namesDeclaredIn(cell).filter((name) => cell.source.includes(`const ${name} `));
-    const added = { ...cell, id: `mine-${index}`, metadata: {}, source: `void [${names.join()}]; // MINE ${index}.` };
-    return index % 4 === 2 ? [cell, added] : [cell];
+      return [cell, { ...own, id: `note-${index}`, kind: "markdown", source: `NOTE ${index}.` }, ...added];
+    return [index % 4 === 1 ? { ...cell, source: `${cell.source}\n// MINE ${index}.` } : cell, ...added];
   });
 
 const marksIn = (cells: readonly Cell[], mark: RegExp): readonly string[] =>
@@ -78,7 +83,7 @@ async function expectLosslessUpdate(version: string, chapter: string, learner: s
   const name = `${chapter}.ipynb`;
   const released = releasedCode(records, release, chapter)!;
   const fileOf = (cells: readonly Cell[]): Buffer => Buffer.from(serialiseNotebook({ ...released, cells }));
-  const mine = withReadersWork(released.cells);
+  const mine = withReadersWork(released.cells, version === "0.9.0");
   await copies.put(name, fileOf(mine), chapterDigestsOf(fileOf(released.cells)));
 
   const { notebook, news, earlierCopy } = takeNotebookNotice(parseChapter(readFileSync((await copies.refresh(name))!)));

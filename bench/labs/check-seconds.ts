@@ -2,9 +2,9 @@
 import { execFileSync } from "node:child_process";
 import { resolve } from "node:path";
 
-/** Checks each source in turn, and prints the seconds. The judge runs in this process, so that its time is counted. */
+/** Checks each source in turn, and prints a line for each. The judge runs in this process, so that its time is counted. */
 const measurement = `
-  const { root, id, sources, isQuick } = JSON.parse(require("node:fs").readFileSync(0, "utf8"));
+  const { root, id, sources, options } = JSON.parse(require("node:fs").readFileSync(0, "utf8"));
   const built = (name) => require(root + "/lib/dist/" + name);
   const { grading } = built("index.js");
   // Every release has this path.
@@ -21,23 +21,44 @@ const measurement = `
   (async () => {
     let before;
     for (const source of sources) {
-      const { checks, passed } = await grading.checkFile({ root, id, source, isQuick, timeMsMax: 3_600_000 });
-      if (!isQuick && !passed) throw new Error("the answer does not pass");
-      if (isQuick && !checks.some(({ evidence }) => evidence?.storyboard)) throw new Error("the check shows no failing run");
+      const { checks, passed } = await grading.checkFile({ root, id, source, ...options, timeMsMax: 3_600_000 });
+      const failed = checks.find(({ evidence }) => evidence?.storyboard);
       const { user, system } = process.cpuUsage(before);
-      console.log(String((user + system) / 1e6));
+      console.log(JSON.stringify({ seconds: (user + system) / 1e6, passed, failedCheck: failed?.name, steps: failed?.run.size }));
       before = process.cpuUsage();
     }
   })();
 `;
 
-/** A quick check must fail, and a thorough one must pass. */
-export function secondsOf(course: string, id: string, sources: readonly string[], isQuick = true): readonly number[] {
-  const input = JSON.stringify({ root: resolve(course), id, sources, isQuick });
+interface MeasuredCheck {
+  readonly seconds: number;
+  readonly passed: boolean;
+  /** The check that shows a failing run, and the length of that run. */
+  readonly failedCheck?: string;
+  readonly steps?: number;
+}
+
+/** @param options those of `grading.checkFile` */
+export function measuredChecks(
+  course: string,
+  id: string,
+  sources: readonly string[],
+  options: object,
+): MeasuredCheck[] {
+  const input = JSON.stringify({ root: resolve(course), id, sources, options });
   return execFileSync(process.execPath, ["-e", measurement], { input, encoding: "utf8" })
     .trim()
     .split("\n")
-    .map(Number);
+    .map((line) => JSON.parse(line) as MeasuredCheck);
+}
+
+/** A quick check must fail, and a thorough one must pass. */
+export function secondsOf(course: string, id: string, sources: readonly string[], isQuick = true): readonly number[] {
+  return measuredChecks(course, id, sources, { isQuick }).map(({ seconds, passed, failedCheck }) => {
+    if (!isQuick && !passed) throw new Error("the answer does not pass");
+    if (isQuick && failedCheck === undefined) throw new Error("the check shows no failing run");
+    return seconds;
+  });
 }
 
 export function baselineCourse(): string {

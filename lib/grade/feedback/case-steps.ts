@@ -21,7 +21,7 @@ import { maxCaseCalls, markOf, sameReply } from "./failing-case";
 import type { JudgedAnswer } from "../realm/guest-answer";
 import { nodeStepsIn } from "../realm/system";
 import type { NodeStep } from "../realm/system";
-import { handleAgain } from "./printed";
+import { handleAgain, nodeStepsByEvent } from "./printed";
 import type { Failure } from "../checks/run-checks";
 import type { ObjectObservation, StepObservation, Variables } from "../compiler/program";
 import { boundedStep, maxStepHits, maxCaseSteps } from "./stepped-case";
@@ -102,10 +102,8 @@ export function storyOrigins(
 ): { readonly [event: number]: unknown } {
   const storyEventIds = storyEvents(outcome);
   const origins: { [event: number]: unknown } = {};
-  const states = new Map<NodeId, Data>();
   const replayRun = (run: Traced): void => {
-    for (const [index, event] of run.trace.events.slice(0, Math.max(...storyEventIds) + 1).entries()) {
-      const [step] = nodeStepsIn(() => handleAgain(run, event, states));
+    for (const [index, [step]] of nodeStepsByEvent(run).entries()) {
       if (step && storyEventIds.has(index))
         origins[index] = (step.seenIn(instrumented, true) as StepObservation).origins;
     }
@@ -231,6 +229,8 @@ function runPlan(run: Traced, storyEventIds: ReadonlySet<number>): Plan {
   const { events } = run.trace;
   const states = new Map<NodeId, Data>();
   const playerSteps = stepsOf(run).steps;
+  const from = playerSteps.length <= maxCaseSteps ? 0 : playerSteps.length - maxCaseSteps + storyEventIds.size;
+  const isShown = (event: number, index: number): boolean => index >= from || storyEventIds.has(event);
   const steps = playerSteps.map(({ event, text, log }, index): PlannedStep => {
     const first = events[event]!;
     const node = "node" in first ? (first.node ?? "") : "";
@@ -243,6 +243,8 @@ function runPlan(run: Traced, storyEventIds: ReadonlySet<number>): Plan {
       }),
     );
     const calls = stepLog.calls ?? [];
+    // A state's text can be as long as the run, so it is written only where it is shown.
+    if (!isShown(event, index)) return { calls, event, node, title: text, given: [], changes: [], effects: [] };
     const isOneNode = stepEvents.filter(({ kind }) => kind === "start").length <= 1;
     const { written: formatCall } = callWriter(calls);
     const isFailure = first.kind === "violation" || first.kind === "fail";
@@ -268,12 +270,11 @@ function runPlan(run: Traced, storyEventIds: ReadonlySet<number>): Plan {
       ...(isFailure ? { wrong: "" } : {}),
     };
   });
-  const from = steps.length <= maxCaseSteps ? 0 : steps.length - maxCaseSteps + storyEventIds.size;
   if (storyEventIds.size === 0) return { ...lastSteps(steps), kind: "run" };
   return {
     kind: "run",
     before: [],
-    steps: steps.filter(({ event }, index) => index >= from || storyEventIds.has(event)),
+    steps: steps.filter(({ event }, index) => isShown(event, index)),
     isPart: from > 0,
   };
 }

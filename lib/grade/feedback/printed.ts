@@ -9,18 +9,26 @@ import type { Traced } from "../../trace/replay";
 import type { TraceEvent } from "../../trace/trace";
 import { AnswerError } from "../realm/answer";
 import { nodeStepsIn } from "../realm/system";
+import type { NodeStep } from "../realm/system";
 import type { ShownRun } from "../result";
 
 /** Only this many of the last steps with output are shown. */
 const maxSteps = 200;
 
+const replays = new WeakMap<Traced, readonly (readonly NodeStep[])[]>();
+
+/** The steps that the answer's nodes take in each event. A run is replayed only once for them. */
+export function nodeStepsByEvent(run: Traced): readonly (readonly NodeStep[])[] {
+  const states = new Map<NodeId, Data>();
+  const steps = replays.get(run) ?? run.trace.events.map((event) => nodeStepsIn(() => handleAgain(run, event, states)));
+  replays.set(run, steps);
+  return steps;
+}
+
 /** The nodes' console output in a run, grouped by step. Each group's `step` is the step's time and title. */
 export function printedIn(run: Traced): NonNullable<ShownRun["printed"]> {
   const { events, time } = run.trace;
-  const states = new Map<NodeId, Data>();
-  const printed = events.map((event) =>
-    nodeStepsIn(() => handleAgain(run, event, states)).flatMap((step) => step.printed),
-  );
+  const printed = nodeStepsByEvent(run).map((steps) => steps.flatMap((step) => step.printed));
   if (printed.every((lines) => lines.length === 0)) return [];
   const steps = stepsOf(run).steps.map(({ event, text }, index, playerSteps) => ({
     step: `${timeText(time, events[event]!.at)}: ${text}`,

@@ -70,13 +70,12 @@ type NodeRequest = readonly [
 ];
 
 /**
- * How a value has changed: it is replaced, a list keeps its first items and gains others, or some items or fields have
- * changed.
+ * How a value has changed: it is replaced, a list keeps its first items (of which some may change) and gains others,
+ * or some fields have changed.
  */
 export type Patch =
   | readonly [kind: "value", value: unknown]
-  | readonly [kind: "list", kept: number, added: readonly unknown[]]
-  | readonly [kind: "items", length: number, changed: { readonly [index: string]: Patch }]
+  | readonly [kind: "list", kept: number, added: readonly unknown[], changed?: { readonly [index: string]: Patch }]
   | readonly [kind: "fields", changed: { readonly [field: string]: Patch }];
 
 /** The first line of a reply. Each further line is an effect: `[method, ...args]`, or `=` and what is saved. */
@@ -181,20 +180,26 @@ function makeCopier() {
 
 /** Fast helpers for plain data: error paths are built only for invalid values. */
 function makeValueTools({ Fault, expectPlain }: DataTools, copier: ReturnType<typeof makeCopier>) {
-  const { freeze, getPrototypeOf, keys, prototype } = Object;
+  const { freeze, getPrototypeOf, isFrozen, keys, prototype } = Object;
   const { isArray } = Array;
   const { isFinite } = Number;
   const { stringify } = JSON;
   const isObject = (value: unknown): value is Fields => typeof value === "object" && value !== null;
   const notPlain = -Infinity;
+  /** The lengths of long immutable lists, such as the parts of a journal, which every validation would measure again. */
+  const lengths = new WeakMap<object, number>();
+  const isConstant = (item: unknown): boolean => lengths.has(item as object) || copier.isImmutable(item);
   /** Subtracts a value's approximate JSON length from `max`, and stops once the result is negative. */
   const remainingLength = (value: unknown, max: number, depth: number): number => {
     if (typeof value === "string") return max - value.length - 2;
     if (!isObject(value)) return value === null || typeof value === "boolean" || isFinite(value) ? max - 1 : notPlain;
     let left = depth > 200 ? notPlain : max - 2;
     if (isArray(value)) {
+      const isFrozenList = isFrozen(value);
+      if (isFrozenList && lengths.has(value)) return max - lengths.get(value)!;
       for (let index = 0; index < value.length && left >= 0; index++)
         left = remainingLength(value[index], left, depth + 1);
+      if (isFrozenList && left >= 0 && max - left > 200 && value.every(isConstant)) lengths.set(value, max - left);
       return left;
     }
     const parent = getPrototypeOf(value) as object | null;
@@ -333,17 +338,19 @@ function makeViewDiffer({ isObject, isArray, keys }: ValueTools) {
   const statePatchOf = (before: unknown, after: unknown): Patch | undefined => {
     if (before === after) return undefined;
     if (!isObject(before) || !isObject(after) || isArray(before) !== isArray(after)) return ["value", after];
-    const fields = keys(after);
-    if (!isArray(after) && keys(before).some((field, at) => field !== fields[at])) return ["value", after];
-    let changed: { [field: string]: Patch } | undefined;
+    const kept = isArray(before) && isArray(after) ? Math.min(before.length, after.length) : undefined;
+    const fields = keys(after).slice(0, kept);
+    if (kept === undefined && keys(before).some((field, at) => field !== fields[at])) return ["value", after];
+    const changed: { [field: string]: Patch } = {};
+    let count = 0;
     for (const field of fields) {
-      // JSON leaves such a field out.
-      if (after[field] === undefined) return ["value", after];
       const patch = statePatchOf(before[field], after[field]);
-      if (patch !== undefined) (changed ??= {})[field] = patch;
+      if (patch !== undefined) [changed[field], count] = [patch, count + 1];
+      // JSON leaves an undefined field out, and a patch of many parts is longer than the value.
+      if (after[field] === undefined || count > 100) return ["value", after];
     }
-    if (!isArray(after)) return changed && ["fields", changed];
-    return changed || before["length"] !== after.length ? ["items", after.length, changed ?? {}] : undefined;
+    if (!isArray(after)) return count > 0 ? ["fields", changed] : undefined;
+    return count > 0 || before["length"] !== after.length ? ["list", kept!, after.slice(kept), changed] : undefined;
   };
   return { isSame, patchOf, statePatchOf };
 }

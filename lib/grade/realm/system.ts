@@ -153,7 +153,9 @@ function transparentProtocol(name: string, nodes: NodeClient): AnyProtocol {
       const input = startInput(node, JSON.stringify(saved));
       const history = nodes.step({ node, past: "", view: null }, input, out, 1);
       const { state = null } = history;
-      return isObject(state) ? Object.assign(Array.isArray(state) ? [] : {}, state, { [historySymbol]: history }) : state;
+      return isObject(state)
+        ? Object.assign(Array.isArray(state) ? [] : {}, state, { [historySymbol]: history })
+        : state;
     },
     onMessage: (state, message, from, out) => runStep(state, messageInput(from, message), out),
     onTimer: (state, timer, out) => runStep(state, timerInput(timer), out),
@@ -342,12 +344,7 @@ function applyRemarks(remarks: NonNullable<NodeReply["remarks"]>, host: Diagnost
 }
 
 /** Applies a reply's effects, up to the first that `out` rejects. */
-function applyEffects(
-  replyText: string,
-  out: AnyOut,
-  detail: Detail,
-  peers: readonly NodeId[],
-): Rejection | undefined {
+function applyEffects(replyText: string, out: AnyOut, detail: Detail, peers: readonly NodeId[]): Rejection | undefined {
   for (let from = replyText.indexOf("\n") + 1, count = 1; from > 0; count++) {
     if (count > nodeLimits.effectsInCall) throw malformedReplyError();
     const next = replyText.indexOf("\n", from) + 1;
@@ -396,16 +393,11 @@ function applyPatch(before: Data, patch: Patch | undefined, label: string, depth
     // Spreading is quick for a frozen list, and `slice` is not.
     const items = [...(before as readonly Data[])];
     if (patch[1] < items.length) items.length = Math.max(0, Math.trunc(patch[1]));
-    for (const item of patch[2] as readonly Data[]) items.push(frozenCopy(item, label));
-    return Object.freeze(items);
-  }
-  if (patch[0] === "items" && Array.isArray(before) && isObject(patch[2])) {
-    const items = [...(before as readonly Data[])];
-    for (const [index, itemPatch] of Object.entries(patch[2] as { readonly [index: string]: Patch })) {
-      if (!/^\d+$/.test(index) || Number(index) > items.length) throw malformedReplyError();
-      items[Number(index)] = applyPatch(items[Number(index)] ?? null, itemPatch, label, depth + 1);
+    for (const [index, itemPatch] of Object.entries<Patch>(patch[3] ?? {})) {
+      if (!/^\d+$/.test(index) || Number(index) >= items.length) throw malformedReplyError();
+      items[Number(index)] = applyPatch(items[Number(index)]!, itemPatch, label, depth + 1);
     }
-    if (patch[1] < items.length) items.length = Math.max(0, Math.trunc(patch[1]));
+    for (const item of patch[2] as readonly Data[]) items.push(frozenCopy(item, label));
     return Object.freeze(items);
   }
   if (patch[0] !== "fields" || !isObject(before) || !isObject(patch[1])) throw malformedReplyError();

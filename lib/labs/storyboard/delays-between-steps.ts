@@ -75,6 +75,14 @@ function delays(steps: readonly RunStep[], pauses: readonly Pause[], lateMs: Mil
     if (step.first.kind === "deliver" || step.kind === "lose")
       arrivals.set(step.sentIn, [...(arrivals.get(step.sentIn) ?? []), step]);
   const timeouts = steps.filter((step) => step.abandons !== undefined || isLongTimer(step));
+  let passedTimeouts = 0;
+  /** The first timeout at either end after the step `from`. The steps must come in order. */
+  const timeoutBetween = (from: RunStep, to: string, end: RunStep): RunStep | undefined => {
+    while ((timeouts[passedTimeouts]?.number ?? Infinity) <= from.number) passedTimeouts++;
+    for (let at = passedTimeouts; at < timeouts.length && timeouts[at]!.number <= end.number; at++)
+      if ([to, from.node].includes(timeouts[at]!.node)) return timeouts[at];
+    return undefined;
+  };
   return steps.flatMap((from) =>
     from.sent.flatMap(({ to, message }) => {
       const kind = kindOf(message);
@@ -90,9 +98,7 @@ function delays(steps: readonly RunStep[], pauses: readonly Pause[], lateMs: Mil
           node === to && atMs <= sentAtMs + lateMs && untilMs >= end.first.at - lateMs;
         if (tookMs <= lateMs || pauses.some(explains)) return [];
       }
-      const timeout = timeouts.find(
-        ({ number, node }) => number > from.number && number <= end.number && (node === to || node === from.node),
-      );
+      const timeout = timeoutBetween(from, to, end);
       if (lateMs === undefined && timeout === undefined) return [];
       const topic = `${kind === "ok" ? "the reply" : kind.slice(0, 40)} from ${from.node} to ${to} (step ${from.number})`;
       const length = !arrival

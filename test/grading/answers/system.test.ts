@@ -57,6 +57,14 @@ const withoutSaved = (value: unknown) => JSON.stringify(value, (field, item) => 
 describe.each([
   ["chance", ""],
   ["a clock that is read now and then", "if (to === 'B') state.told.at = out.localTime;"],
+  [
+    "lists in a list that shrink",
+    "(state.rows ??= [[1], [2, 3]])[state.rounds % 2].length = 1; state.rows[0].push(to);",
+  ],
+  [
+    "a field that moves to the end",
+    "const { log } = state; delete state.log; state.log = log; delete state.told[out.choose(peers)];",
+  ],
   ["one object in two places", "state.again ??= state.told; state.again.twice = state.rounds;"],
 ])("a system with %s", { tags: "long" }, (_name, line) => {
   inCheck("runs as it does natively", () => {
@@ -75,7 +83,7 @@ describe.each([
         expect(system.sizeOf(found.saved[node]!)).toBe(JSON.stringify(expected.saved[node]).length);
       }
       // The run that is shown is played again, on copies.
-      expect(asText(snapshots(open).findLast(({ node }) => node === "A")!.state)).toEqual(expected.states["A"]);
+      expect(JSON.stringify(snapshots(open))).toBe(JSON.stringify(snapshots(expected)));
     }
     expect(system.readsClock()).toBe(line.includes("localTime"));
   });

@@ -25,9 +25,9 @@ const hasSource = (name) =>
 
 /** Whether a file loads lazily. Files that only lazy files import load lazily too. */
 const isLazy = (name) =>
-  /^(?:(?:aliases|experiments|grade|labs|narrators|problems|protocols|real|seeds|service|verify|what-if)\/|draw\/figure)/.test(
-    name,
-  ) && name !== "grade/predict.js";
+  (partOf(name) !== "library" ||
+    /^(?:adversary|aliases|experiments|grade|labs|problems|protocols|real|seeds|verify|what-if)\//.test(name)) &&
+  name !== "grade/predict.js";
 
 /** Whether cells print the source of this file's functions, in which case the file is not minified. */
 const isSourcePrinted = (name) => /^(?:protocols|structures)\//.test(name);
@@ -89,11 +89,12 @@ async function packFiles(variable, texts, names) {
   return `const ${variable} = {${(await Promise.all(files)).join(",\n")}};\n`;
 }
 
-/** The lazily loaded part that a file belongs to: "figures" (with narrators), "service", one per protocol folder, or "library" (all lazy files). */
+/** The lazily loaded part that a file belongs to. Each folder of protocols has its own, and "library" has all lazy files. */
 function partOf(file = "") {
-  if (file === "draw/figure.js") return "figures";
-  if (file.startsWith("narrators/")) return "figures";
-  if (file.startsWith("service/")) return "service";
+  if (file.startsWith("draw/figure")) return "figures";
+  if (file.startsWith("narrators/")) return "narrators";
+  if (/^(?:service|design-judge)\//.test(file)) return "service";
+  if (file.startsWith("structures/")) return "structures";
   const subject = /^protocols\/([\w-]+)\//.exec(file)?.[1];
   return subject === undefined ? "library" : `protocols-${subject}`;
 }

@@ -48,6 +48,17 @@ test("a cell that simulates and draws gets only the protocols that it names", as
   expect(asked.filter((name) => /^(?:library|protocols-.*)\.js$/.test(name))).toEqual(["protocols-messaging.js"]);
 });
 
+test("the first script has only the simulator, sequential code, predictions and the usual drawings", async () => {
+  const files = (await builtFiles.text("cells.js")).match(/(?<="\/course\/lib\/dist\/)[^"]+(?=\.js": ?function)/g)!;
+  const partOf = (file: string): string => /^(?:draw\/|grade\/)?[\w-]+/.exec(file)![0];
+  const drawings =
+    "canvas chart control drawing element machines measure narration player round show space space-time table theme timeline units verdict words";
+  const others = "bundler grade/predict index math model options protocol sequential sim step text trace";
+  expect(new Set(files.map(partOf))).toEqual(
+    new Set([...drawings.split(" ").map((name) => `draw/${name}`), ...others.split(" ")]),
+  );
+});
+
 const parts = Object.entries<string[]>(JSON.parse(await builtFiles.text("library-parts.json")));
 
 test.each(parts.filter(([part]) => part !== "library"))("%s has all that its exports need", async (_, names) => {

@@ -22,7 +22,11 @@ export const { answersAt } = (await import(pathToFileURL(join(root, "app/bin/ans
 
 const idOf = (path: string): string => path.slice("exercises/".length, -".ts".length);
 
-function answersAsTests(answers: readonly SelectedAnswer[], learner: string): Plugin {
+function answersAsTests(
+  answers: readonly SelectedAnswer[],
+  learner: string,
+  withRenamedTests: (pattern: RegExp) => RegExp,
+): Plugin {
   return {
     name: "answers-as-tests",
     enforce: "pre",
@@ -36,6 +40,8 @@ function answersAsTests(answers: readonly SelectedAnswer[], learner: string): Pl
         await defineTests(test, ${JSON.stringify(answer)});`;
     },
     configureVitest({ vitest }) {
+      const { testNamePattern } = vitest.config;
+      if (testNamePattern) vitest.config.testNamePattern = withRenamedTests(testNamePattern);
       // Vitest chooses one of these two if the command line names no reporter.
       for (const reporter of vitest.config.reporters)
         if (Array.isArray(reporter) && ["default", "agent"].includes(reporter[0])) reporter[0] = answerReporter;
@@ -54,12 +60,12 @@ function answersAsTests(answers: readonly SelectedAnswer[], learner: string): Pl
 export async function answersProject(answers: readonly SelectedAnswer[]): Promise<TestProjectInlineConfiguration> {
   const { setUp } = await import(pathToFileURL(join(root, "app/bin/setup.mjs")).href);
   setUp(["commands"]);
-  const { findCourseFolders } = await import(pathToFileURL(builtTests).href);
+  const { findCourseFolders, withRenamedTests } = await import(pathToFileURL(builtTests).href);
   for (const { path } of answers.filter((answer) => !existsSync(join(root, answer.path))))
     console.error(`${path} is missing, so it is not checked: npx distlab reset ${idOf(path)} restores it`);
   return {
     root,
-    plugins: [answersAsTests(answers, findCourseFolders({ course: root }).learner)],
+    plugins: [answersAsTests(answers, findCourseFolders({ course: root }).learner, withRenamedTests)],
     test: {
       name: "answers",
       include: answers.map(({ path }) => path),

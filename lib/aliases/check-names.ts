@@ -1,5 +1,44 @@
-/** The earlier names of checks, which written cases and a teacher's wrong answers may contain, and their names today. */
+/** The earlier names of checks, and their names today. */
+
+/** Those that were also the names of Vitest's tests, by which `-t` still selects. */
+export const renamedTests: ReadonlyMap<string, string> = new Map([
+  [
+    "a read returns the newest value that a majority knows",
+    "a read returns the newest value while a minority is unreachable",
+  ],
+  ["a read without a majority is refused", "a read never misses a write that is done"],
+  [
+    "a write that some replica may have stored is neither done nor refused",
+    "a writer is told what is certain, and nothing more",
+  ],
+  [
+    "an entry that conflicts is removed, with all entries after it",
+    "a log with an earlier leader's entries is brought into line",
+  ],
+  ["a late message removes nothing", "a late message does no harm"],
+  [
+    "the commit index rises only as far as the request confirms the log, and never falls",
+    "the commit index rises as far as is safe, and never falls",
+  ],
+  [
+    "an entry from the leader's own term commits all entries before it",
+    "entries that every later leader must have are committed",
+  ],
+  ["a no is an abort at once", "a participant that cannot commit says so, and holds nothing up"],
+  [
+    "a participant that is asked again votes according to its phase",
+    "a participant that is asked again does not contradict itself",
+  ],
+  [
+    "a participant that waits too long aborts if it has not voted; after a yes it only asks for the outcome",
+    "a participant that waits too long does what it safely can",
+  ],
+  ["after a crash it continues from what it saved", "after a crash it restarts in the right phase"],
+]);
+
+/** All that written cases and a teacher's wrong answers may contain. */
 export const renamedChecks: ReadonlyMap<string, string> = new Map([
+  ...renamedTests,
   ["it is said how sure you are", "a confidence is given"],
   ["the list of parts is not changed", "each result is right, and the list of parts is not changed"],
   ["there is a reason", "a reason is given"],
@@ -173,36 +212,4 @@ export const renamedChecks: ReadonlyMap<string, string> = new Map([
     "after a crash at any moment, the order ends with all steps done, or with none",
     "after a crash at any moment, on a fast and reliable network, the order ends with all steps done, or with none",
   ],
-  [
-    "a read returns the newest value that a majority knows",
-    "a read returns the newest value while a minority is unreachable",
-  ],
-  ["a read without a majority is refused", "a read never misses a write that is done"],
-  [
-    "a write that some replica may have stored is neither done nor refused",
-    "a writer is told what is certain, and nothing more",
-  ],
-  [
-    "an entry that conflicts is removed, with all entries after it",
-    "a log with an earlier leader's entries is brought into line",
-  ],
-  ["a late message removes nothing", "a late message does no harm"],
-  [
-    "the commit index rises only as far as the request confirms the log, and never falls",
-    "the commit index rises as far as is safe, and never falls",
-  ],
-  [
-    "an entry from the leader's own term commits all entries before it",
-    "entries that every later leader must have are committed",
-  ],
-  ["a no is an abort at once", "a participant that cannot commit says so, and holds nothing up"],
-  [
-    "a participant that is asked again votes according to its phase",
-    "a participant that is asked again does not contradict itself",
-  ],
-  [
-    "a participant that waits too long aborts if it has not voted; after a yes it only asks for the outcome",
-    "a participant that waits too long does what it safely can",
-  ],
-  ["after a crash it continues from what it saved", "after a crash it restarts in the right phase"],
 ]);

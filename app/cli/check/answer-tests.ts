@@ -1,6 +1,7 @@
 /** `distlab check` as Vitest's tests, one for each check of an exercise. app/vitest/answers.ts loads this file. */
 import { grading } from "distlab";
 import type { TestAPI } from "vitest";
+import { renamedTests } from "../../../lib/aliases/check-names";
 import { prepareAnswers } from "../../work/disk/answers";
 import { isExerciseStarted } from "../commands/exercise-arguments";
 import { courseFoldersOf, type CheckContext } from "../context";
@@ -22,6 +23,13 @@ const flags: Flags = { types: true, json: true };
 
 /** Of a screen of 40 rows, Vitest's watch mode takes the others. */
 const reportRows = 38;
+
+/** Extends the pattern of `-t` to the checks whose earlier names it matches. */
+export function withRenamedTests(pattern: RegExp): RegExp {
+  const names = [...renamedTests].flatMap(([earlier, name]) => (pattern.test(earlier) ? name : []));
+  const exactPatterns = names.map((name) => `^${name.replaceAll(/[^\w ]/g, "\\$&")}$`);
+  return new RegExp([pattern.source, ...exactPatterns].join("|"), pattern.flags);
+}
 
 /** The first test that runs has the whole answer judged and its points recorded, so a list of tests judges nothing. */
 export async function defineTests(test: TestAPI, { id, isNamed, root, learner }: Answer): Promise<void> {

@@ -67,6 +67,17 @@ test("they agree on a solution, a wrong answer, a syntax error and an endless lo
   expect(results[3]!.checks[0]!.message).toContain("was stopped");
 });
 
+test("-t selects a check by its name in 0.8.0, and another by its name today", () => {
+  const exercise = "15-raft-log/advance-commit";
+  const home = handedIn({ [fileOf(exercise)]: solutionOf(exercise) });
+  const [first] = grading.loadExercise(root, exercise).checks;
+  const tests = tested(home, [fileOf(exercise), "-t", `leader's own term|^${first!.name}$`])(exercise);
+  expect(tests.filter(({ status }) => status === "passed").map(({ title }) => title)).toEqual([
+    first!.name,
+    "entries that every later leader must have are committed",
+  ]);
+});
+
 test.for([
   { what: "solution", answerTo: solutionOf, passes: true },
   { what: "first wrong answer", answerTo: mistakeOf, passes: false },

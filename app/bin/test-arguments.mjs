@@ -124,6 +124,37 @@ export function vitestArguments(givenArgs, cwd = root) {
   return [...filters, `--tagsFilter=${tagsByFlag[flag ?? defaultFlag(paths, projects)]}`, ...passedOn];
 }
 
+/** The files that differ from the last commit, and those changed in commits since `revision`, as Vitest finds them. */
+function changedFiles(revision) {
+  const commands = [
+    ["diff", "--name-only", "--relative", "-z", "HEAD"],
+    ["ls-files", "--others", "--exclude-standard", "-z"],
+    ...(revision === undefined ? [] : [["diff", "--name-only", "--relative", "-z", `${revision}...HEAD`]]),
+  ];
+  const outputs = commands.map((words) => spawnSync("git", words, { cwd: root, encoding: "utf8" }).stdout ?? "");
+  return [...new Set(outputs.flatMap((text) => text.split("\0")))].filter(Boolean);
+}
+
+/**
+ * The runs that Vitest's arguments need. With `--changed`, the changed test files run whole, whatever their suite and
+ * tags. The selection follows if anything else has changed.
+ * @param {string[]} args from `vitestArguments`
+ * @param {(revision: string | undefined) => string[]} findChanges
+ * @returns {string[][]}
+ */
+export function vitestRuns(args, findChanges = changedFiles) {
+  const option = args.find((arg) => /^--changed(?:=|$)/.test(arg));
+  if (option === undefined) return [args];
+  const changes = findChanges(option.split("=")[1]);
+  const { filter } = parseCLI(["vitest", "run", ...args.filter((arg) => !hasOptionalValue(arg))]);
+  const selected = filter.length === 0 ? testFiles : filter.flatMap(filesWith);
+  const tests = changes.filter((path) => selected.includes(path));
+  if (tests.length === 0) return [args];
+  const options = args.slice(filter.length).filter((arg) => arg !== option && !arg.startsWith("--tagsFilter="));
+  const wholeFiles = [...tests, `--tagsFilter=${tagsByFlag["--all"]}`, ...options];
+  return changes.every((path) => path.endsWith(".test.ts")) ? [wholeFiles] : [wholeFiles, args];
+}
+
 /**
  * The line that ends a run of the course's own tests, if a learner may have meant answers by it.
  * @param {string[]} args as they were typed

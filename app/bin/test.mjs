@@ -8,18 +8,18 @@ import { root, setUp } from "./setup.mjs";
 const args = process.argv.slice(2);
 
 async function selectionOrExit() {
-  const { noteOnAnswers, vitestArguments } = await import("./test-arguments.mjs");
+  const { noteOnAnswers, vitestArguments, vitestRuns } = await import("./test-arguments.mjs");
   // npm runs a script in the package's folder.
   const cwd = process.env.INIT_CWD ?? process.cwd();
   try {
-    return { selection: vitestArguments(args, cwd), note: noteOnAnswers(args, cwd) };
+    return { runs: vitestRuns(vitestArguments(args, cwd)), note: noteOnAnswers(args, cwd) };
   } catch (error) {
     console.error(error.message);
     return process.exit(2);
   }
 }
 
-function defaultOptions() {
+function defaultOptions(selection) {
   // A report on answers may be read by a program, so nothing is added to it.
   const hasOwnReport = args.some((arg) => arg.startsWith("--reporter")) && selection[0].startsWith("exercises/");
   const options = hasOwnReport ? [] : ["--reporter=./app/vitest/progress.mjs"];
@@ -30,14 +30,17 @@ function defaultOptions() {
 }
 
 setUp(args.length === 0 ? ["commands"] : []);
-const { selection, note } = await selectionOrExit();
+const { runs, note } = await selectionOrExit();
 // Tests with fixed seeds then search for failing ones: test/search/search.ts.
 if (/--search|--project[= ]seeds/.test(args.join(" "))) process.env.DISTLAB_SOAK = "1";
 // vitest.config.ts reads this.
 if (args.includes("--after-quick")) process.env.DISTLAB_TEST_AFTER_QUICK = "1";
 // app/vitest/plugins.ts reads this.
 process.env.DISTLAB_TEST_BUILD = args.includes("--coverage") ? "0" : "1";
-const vitest = [join(root, "node_modules/vitest/vitest.mjs"), "run", ...selection, ...defaultOptions()];
-const { status } = spawnSync(process.execPath, vitest, { cwd: root, stdio: "inherit" });
+let status = 0;
+for (const selection of runs) {
+  const vitest = [join(root, "node_modules/vitest/vitest.mjs"), "run", ...selection, ...defaultOptions(selection)];
+  status ||= spawnSync(process.execPath, vitest, { cwd: root, stdio: "inherit" }).status ?? 1;
+}
 if (note !== undefined) console.error(note);
-process.exit(status ?? 1);
+process.exit(status);

@@ -19,7 +19,7 @@ import { ownFiles } from "./tidy/source";
 
 const root = join(import.meta.dirname, "../..");
 const read = (path: string): string => readFileSync(join(root, path), "utf8");
-const { noteOnAnswers, vitestArguments } = await import(join(root, "app/bin/test-arguments.mjs"));
+const { noteOnAnswers, vitestArguments, vitestRuns } = await import(join(root, "app/bin/test-arguments.mjs"));
 // The template's test belongs to the projects that `distlab new` makes.
 const testFiles = ownFiles(root).filter((path) =>
   /^(?!app\/cli\/template|test\/formats).*\.(?:test|spec)\.\w+$/.test(path),
@@ -108,6 +108,21 @@ describe("npm test", () => {
   test("takes the word after --changed for a revision, if it is one", () => {
     expect(vitestArguments(["--changed", "HEAD"])).toEqual(["--changed=HEAD"]);
     expect(vitestArguments(["--changed", "sim/crashes"])).toEqual(expect.arrayContaining(["sim/crashes", "--changed"]));
+  });
+
+  describe("with --changed", () => {
+    const list = "test/programs/cli/list.test.ts";
+    const whole = [list, "--tagsFilter=release || !release"];
+    const runsOf = (line: string, changes: string[]) => vitestRuns(vitestArguments(line.split(" ")), () => changes);
+
+    test("runs all cases of a changed test file of any suite", () => {
+      expect(runsOf("--changed", [list])).toEqual([whole]);
+      expect(runsOf("programs --changed -t lists", [list, crashes])).toEqual([[...whole, "-t", "lists"]]);
+    });
+
+    test("then runs the selection, if the source has changed too", () => {
+      expect(runsOf("--changed", [list, "lib/protocol.ts"])).toEqual([whole, ["--changed"]]);
+    });
   });
 
   test("refuses a path outside the suite, also beside one inside it", () => {

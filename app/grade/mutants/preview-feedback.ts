@@ -14,11 +14,11 @@ export function harmOf(result: grading.ExerciseResult): string | undefined {
 
 /** @param isWhole whether to print each whole report, as the terminal does */
 export async function printHarm(root: string, id: string, isWhole: boolean): Promise<void> {
-  const { hints } = grading.loadExercise(root, id);
+  const { hints, hasOneCheck } = grading.loadExercise(root, id);
   const { mutants, errors } = readMutants(root, id);
   let harmful = 0;
   for (const { name, mistake, source } of mutants) {
-    const result = await grading.checkFile({ root, id, source, types: false, isQuick: true });
+    const result = await grading.checkFile({ root, id, source, types: false, isQuick: !hasOneCheck });
     const harm = harmOf(result);
     const number = result.hintOrder?.[0] ?? 1;
     if (harm !== undefined) harmful += 1;

@@ -70,6 +70,15 @@ describe("showUnlessHolds", () => {
     ["limit on depth", true, () => shown(explore({ protocol: store, properties: [begins], limits: { depth: 2 } }))],
     ["no property", false, () => shown(explore({ protocol: store, properties: [] }))],
     ["does not look at", true, () => shown(explore({ protocol: store, properties: [always("any", () => true)] }))],
+    [
+      "does not look at",
+      true,
+      () =>
+        shown({
+          one: explore({ protocol: store }),
+          other: explore({ protocol: store, properties: [always("any", () => true)] }),
+        }),
+    ],
     ["every ending is wrong", false, () => shown(paid(), { expected: [45] })],
     ["not reached", true, () => shown(paid(), { expected: [0, 30] })],
     ["can happen", false, () => shown(paid())],

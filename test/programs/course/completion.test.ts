@@ -1,6 +1,6 @@
 /** When a chapter is done, and in which words the page and the command line say it. */
 import { expect, test } from "vitest";
-import { formatCompletion, chapterCompletionOf } from "../../../app/course/completion";
+import { formatCompletion, chapterCompletionOf, chapterPointsOf } from "../../../app/course/completion";
 
 const exercise = (best: number, points: number | null = 10) => ({ id: "any", best, points });
 const answered = { id: "one", answered: true };
@@ -23,6 +23,12 @@ test("a file that nothing checks does not keep a chapter from being done", () =>
     exercises: 1,
     done: true,
   });
+});
+
+test("the points of deeper exercises are counted apart from the main path's", () => {
+  const exercises = [exercise(4), { ...exercise(7, 20), id: "hard" }];
+  const chapter = { exercises, predictions: [], deeper: { exercises: ["hard"], predictions: [] } };
+  expect(chapterPointsOf(chapter)).toEqual({ earned: 4, total: 10, deeper: 7 });
 });
 
 test("the exercises and predictions of deeper sections do not count", () => {

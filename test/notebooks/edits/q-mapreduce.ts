@@ -34,11 +34,11 @@ export const edits: Edit[] = [
     run: "whole-file",
     shows: /absent or complete +✗/,
   },
-  { invited: "two-histories", cell: "random-run", replace: [["mapOrder, 1", "mapOrder, 0"]], shows: onlyOnce },
+  { invited: "two-histories", cell: "random-run", replace: [["mapRecord, 1", "mapRecord, 0"]], shows: onlyOnce },
   {
     invited: "two-histories",
     cell: "random-key",
-    replace: [["random()", "order.length % 2"]],
+    replace: [["random()", "record.length % 2"]],
     run: "random-run",
     shows: onlyOnce,
   },

@@ -4,6 +4,7 @@
  * that remembers more than its last 100 numbers but not all.
  */
 import { linkFault } from "distlab";
+import type { LiveRun } from "distlab";
 import { manyTries } from "./repair-script";
 import type { Director, Script, StepTest } from "./repair-script";
 import { failAfterCall, failForGood } from "./repairs";
@@ -204,6 +205,16 @@ const restartBetween = ([one, middle, other]: Roles, doors: string[], before: (d
   },
 });
 
+/** Crashes a server before a save that it makes just after a reply to this peer. */
+function crashBeforeLateSave(run: LiveRun, server: string, peer: string): void {
+  let [repliedAtMs, crashes] = [-1, 0];
+  run.beforeEffect(({ node }, effect) => {
+    if (node !== server) return undefined;
+    if (effect.kind === "send" && effect.to === peer) repliedAtMs = run.nowMs;
+    return effect.kind === "save" && repliedAtMs === run.nowMs && ++crashes <= 2 ? { restartAfterMs: 1 } : undefined;
+  });
+}
+
 function restartsIn(roles: Roles): Run[] {
   const [one, middle] = roles;
   return [
@@ -215,11 +226,14 @@ function restartsIn(roles: Roles): Run[] {
       }),
     ),
     // It crashes right after each reply.
-    restartBetween(roles, [one], function* (director) {
-      for (let count = 0; count < 4 && (yield* director.serve(0, tells(middle, one))); count++)
-        yield* director.restart(middle);
-      yield* director.serve(0);
-    }),
+    {
+      ...restartBetween(roles, [one], function* (director) {
+        for (let count = 0; count < 4 && (yield* director.serve(0, tells(middle, one))); count++)
+          yield* director.restart(middle);
+        yield* director.serve(0);
+      }),
+      faults: (run) => crashBeforeLateSave(run, middle, one),
+    },
     // It has begun to serve a patient, which may have replaced its vote on the disk.
     restartBetween(roles, [one, middle], function* (director) {
       yield* director.serve(0);
@@ -287,8 +301,6 @@ export const otherIncidents: { readonly [title: string]: readonly Run[] } = {
   "messages arrive twice": atEachCall(ownVoteGone).map(withDuplicates),
   "a server restarts": allRoles.flatMap(restartsIn),
   "an old request meets a restart": atEachCall((roles, count) => overtaken(roles, count, 2, true)),
-  "one server is lost, and the others restart": rotations.map(powerCut),
-  "a server is lost halfway": atEachCall(lostHalfway),
   "slow links, and no faults": [{ visits: oneAtATime, latencyMs: slowestMs }, ...rotations.map(oneSlowLink)],
   // The judge replays a failed trial's other runs, and these are long if they fail. So each is a trial of its own.
   "two patients come at the same instant, and C is lost": inStep("AB", "C"),
@@ -297,6 +309,8 @@ export const otherIncidents: { readonly [title: string]: readonly Run[] } = {
   "three patients come at the same instant": inStep("ABC"),
   "three patients come at the same instant, and A is lost": inStep("BCB", "A"),
   "three patients come to one door at the same instant": inStep("CCC"),
+  "one server is lost, and the others restart": rotations.map(powerCut),
+  "a server is lost halfway": atEachCall(lostHalfway),
   "a rival gets ahead again and again": [losesAgainAndAgain],
   "a request is overtaken by a hundred others": [1, 2].map((count) => overtaken(servers, count, 102)),
 };

@@ -159,6 +159,11 @@ export const otherIncidents: { readonly [title: string]: readonly Run[] } = {
   "a purchase is sent twice": bothWays((one, other) =>
     [spend("book"), spend("coat")].flatMap((request) => overtaken(one, request, other, request)),
   ),
+  "an old leader is asked for a balance": bothWays((one, other) =>
+    [[], at(one, balance()), at(other, balance()), [...at(one, balance()), ...at(other, balance(), balance())]].map(
+      (before) => staleBalance(one, other, { before }),
+    ),
+  ),
   "an old leader loses its entries": bothWays((one, other) =>
     [
       at(one, spend("coat")),
@@ -166,11 +171,6 @@ export const otherIncidents: { readonly [title: string]: readonly Run[] } = {
       // The coat is refused in the end, so neither the scarf nor the balance may count on it.
       [...at(one, spend("coat"), spend("scarf"), balance()), ...at(other, spend("bag"))],
     ].map((during) => split(one, { during, after: at(other, balance()) })),
-  ),
-  "an old leader is asked for a balance": bothWays((one, other) =>
-    [[], at(one, balance()), at(other, balance()), [...at(one, balance()), ...at(other, balance(), balance())]].map(
-      (before) => staleBalance(one, other, { before }),
-    ),
   ),
   "a server restarts": bothWays((one, other) => [
     repeatedAfterRestart(one, other),

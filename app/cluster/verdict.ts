@@ -84,14 +84,14 @@ export function judgementText({ verdict, acknowledged, unanswered, journalEntrie
 
 /** Formats the verdicts on a user's properties, one per line. */
 export function propertiesText(properties: readonly Property[], judgement: TraceJudgement): string {
-  const { looks: checkedStates, violation, neverHeld, remarks = [] } = judgement;
+  const { looks: checkedStates, violation, neverHeld, undecided = [] } = judgement;
   if (properties.length === 0) return "! No property was checked. Write export default { protocol, properties }.";
   if (checkedStates === 0) return "! No property was checked, because not all nodes have started.";
   const lines = properties.map(({ kind, name }) => {
     if (kind === "canAlwaysReach") return `? ${name}: one run cannot show this; npx distlab explore can`;
     if (kind === "sometimes") return neverHeld.includes(name) ? `? ${name}: not in this run` : `✓ ${name}: happened`;
-    const undecided = remarks.find((remark) => remark.includes(`"${name}"`));
-    if (undecided !== undefined) return `? ${undecided}`;
+    const claim = undecided.find(({ property }) => property === name);
+    if (claim) return `? ${name}: undecided: ${claim.reason}`;
     if (violation === undefined) return `✓ ${name}: held at all ${checkedStates} moments of this run`;
     const when = `${Math.round(violation.atMs)} ms`;
     return violation.property === name

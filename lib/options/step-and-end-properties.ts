@@ -2,6 +2,7 @@
 import { equalData } from "../model/equal-data";
 import type { Data, NodeId, Property, World } from "../protocol";
 import { undecidedRemark } from "./undecided";
+import type { UndecidedClaim } from "./undecided";
 
 /** `mayReadNothing` marks a claim of a library contract, which need not apply to any node of a given run. */
 export type Step = NonNullable<Property["step"]> & { readonly mayReadNothing?: true };
@@ -66,14 +67,18 @@ export function judgeChange(
   return before === undefined || after === undefined || equalData(before, after) || step.allows(before, after, node);
 }
 
-/** The predicate of a property about states or the history. Where it has no verdict, it passes, and adds a remark. */
-export function predicateOf(property: Property, remarks: Set<string>): Property["holds"] {
+/**
+ * The predicate of a property about states or the history. It passes where it has no verdict.
+ * @param undecided collects those cases, each under its remark
+ */
+export function predicateOf(property: Property, undecided: Map<string, UndecidedClaim>): Property["holds"] {
   const atEnd = atEndOf(property);
   if (!atEnd) return (world) => property.holds(world);
   return (world: World) => {
     const verdict = atEnd(world);
     if (typeof verdict !== "object") return verdict;
-    remarks.add(undecidedRemark(property.name, verdict.undecided));
+    const claim = { property: property.name, reason: verdict.undecided };
+    undecided.set(undecidedRemark(claim), claim);
     return true;
   };
 }

@@ -1,28 +1,62 @@
-/**
- * The remarks on a claim that was not judged. Such a claim fails nothing, but gets no tick. Reports find it by its
- * remark, because every kind of result has remarks, also after merging or on another thread.
- */
-export const undecidedRemark = (property: string, reason: string): string =>
-  `The property "${property}" is undecided: ${reason}.`;
+/** Claims that a check could not judge. Such a claim fails nothing, but gets no tick. */
 
-/** It begins with "No", so a batch keeps it only if every run has it. */
-export const nothingReadRemark = (property: string): string =>
-  `No value was read, so the property "${property}" is undecided: its first function returned undefined for every state.`;
+/** An `always` property without a verdict. */
+export interface UndecidedClaim {
+  readonly property: string;
+  readonly reason: string;
+  /** Set if an `everyStep` has read no value. One run that reads a value decides the claim. */
+  readonly hasReadNothing?: true;
+}
 
-const pattern = /^(?:The|No value was read, so the) property "(.*?)" is undecided: (.*)\.$/s;
+/** A result that may have undecided claims. Its `remarks` have a sentence for each of them. */
+interface Result {
+  readonly remarks: readonly string[];
+  readonly undecided?: readonly UndecidedClaim[] | undefined;
+}
+
+export const nothingRead = (property: string): UndecidedClaim => ({
+  property,
+  reason: "its first function returned undefined for every state",
+  hasReadNothing: true,
+});
+
+export const undecidedRemark = ({ property, reason, hasReadNothing }: UndecidedClaim): string =>
+  `${hasReadNothing ? "No value was read, so the" : "The"} property "${property}" is undecided: ${reason}.`;
+
+/** A result's field `undecided`, which is absent if it would be empty. */
+export const undecidedField = (claims: readonly UndecidedClaim[]): { undecided?: readonly UndecidedClaim[] } =>
+  claims.length === 0 ? {} : { undecided: claims };
+
+/** The claims that two sets of runs together leave undecided. */
+export function undecidedOfBoth(
+  left: readonly UndecidedClaim[],
+  right: readonly UndecidedClaim[],
+): readonly UndecidedClaim[] {
+  const stays = ({ property, hasReadNothing }: UndecidedClaim): boolean =>
+    !hasReadNothing || [left, right].every((claims) => claims.some((claim) => claim.property === property));
+  return [...new Map([...left, ...right].filter(stays).map((claim) => [undecidedRemark(claim), claim])).values()];
+}
 
 /** The reason for each undecided claim, by the claim's name. */
-export function undecidedIn(remarks: Iterable<string>): ReadonlyMap<string, string> {
-  const matches = [...remarks].map((remark) => pattern.exec(remark));
-  return new Map(matches.flatMap((match) => (match ? [[match[1]!, match[2]!] as const] : [])));
-}
+export const reasonsOf = (claims: readonly UndecidedClaim[] = []): ReadonlyMap<string, string> =>
+  new Map(claims.map(({ property, reason }) => [property, reason]));
 
 /** The other remarks, for a report that gives each undecided claim a line. */
-export const withoutUndecided = (remarks: readonly string[]): readonly string[] =>
-  remarks.filter((remark) => !pattern.test(remark));
+export function withoutUndecided({ remarks, undecided = [] }: Result): readonly string[] {
+  const sentences = new Set(undecided.map(undecidedRemark));
+  return remarks.filter((remark) => !sentences.has(remark));
+}
 
 /** Names the undecided claims, for a result of one line. Undefined if there are none. */
-export function undecidedText(remarks: readonly string[]): string | undefined {
-  const names = [...undecidedIn(remarks).keys()].map((name) => `"${name}"`);
+export function undecidedText({ undecided }: Pick<Result, "undecided">): string | undefined {
+  const names = [...reasonsOf(undecided).keys()].map((name) => `"${name}"`);
   return names.length === 0 ? undefined : `${names.join(", ")} ${names.length === 1 ? "is" : "are"} undecided`;
 }
+
+/** A stored report of 0.9.0 has its undecided claims only as remarks. */
+export const undecidedOfStoredReport = (remarks: readonly string[]): readonly UndecidedClaim[] =>
+  remarks.flatMap((remark) => {
+    const match = /^(The|No value was read, so the) property "(.*?)" is undecided: (.*)\.$/s.exec(remark);
+    if (!match) return [];
+    return match[1] === "The" ? { property: match[2]!, reason: match[3]! } : nothingRead(match[2]!);
+  });

@@ -1,4 +1,6 @@
 /** Checks properties on a run that has already happened, such as the merged trace of real processes. */
+import { undecidedField } from "../options/undecided";
+import type { UndecidedClaim } from "../options/undecided";
 import { checkGiven } from "../options/errors";
 import { ownField } from "../model/data";
 import type { Data, Envelope, NodeId, Operation, Property, World } from "../protocol";
@@ -20,6 +22,8 @@ export interface TraceJudgement {
   readonly notJudged: readonly string[];
   /** Remarks on the properties that had no verdict, if there are any. */
   readonly remarks?: readonly string[];
+  /** The claims that could not be judged, if there are any. They fail nothing. */
+  readonly undecided?: readonly UndecidedClaim[];
 }
 
 /**
@@ -56,8 +60,15 @@ export function judgeTrace(run: Traced, properties: readonly Property[], nodes: 
   }
   const finalFailure = violation ? undefined : checker.judgeHistory();
   if (finalFailure) violation = { ...finalFailure, atMs };
-  const { neverHeld, notJudged, remarks } = checker;
-  return { looks: checksMade, violation, neverHeld, notJudged, ...(remarks.size > 0 && { remarks: [...remarks] }) };
+  const { neverHeld, notJudged, remarks, undecided } = checker;
+  return {
+    looks: checksMade,
+    violation,
+    neverHeld,
+    notJudged,
+    ...(remarks.size > 0 && { remarks: [...remarks] }),
+    ...undecidedField(undecided),
+  };
 }
 
 const isEffect = (event: TraceEvent | undefined): boolean =>

@@ -1,4 +1,5 @@
 /** The result of a simulation: the run, the failure that ended it, and the call that reproduces it. */
+import type { UndecidedClaim } from "../options/undecided";
 import { HandlerError } from "../step";
 import type { Input } from "../step";
 import type { Untyped } from "../model/data";
@@ -48,6 +49,8 @@ export interface Run<
   readonly notes: readonly string[];
   /** Warnings, with advice: for example, nothing happened, or a handler writes outside its state. */
   readonly remarks: readonly string[];
+  /** The claims that could not be judged, if there are any. They fail nothing. */
+  readonly undecided?: readonly UndecidedClaim[];
   /** A warning if endless events at one instant stopped time from advancing. It is also in `remarks`. */
   readonly timeStopped?: string;
   /** A few lines: what happened, and why it ended. */

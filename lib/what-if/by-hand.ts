@@ -12,7 +12,6 @@ import type { Move } from "../seeds/schedule";
 import { ScheduledRun } from "../seeds/shrunk-run";
 import type { Traced } from "../trace/replay";
 import type { NextStep, Outlook, Standing } from "./messages";
-import { undecidedIn } from "../options/undecided";
 
 /** Whether a run can be continued by hand: it is a list of moves, and not a timed simulation. */
 export function isPlayable(run: Traced): boolean {
@@ -36,7 +35,7 @@ export function nextStep(prefix: Prefix): Pick<NextStep, "moves" | "standings"> 
     if (kind === "canAlwaysReach") return "not known here";
     if (kind === "sometimes") return replay.neverHeld.includes(name) ? "not yet" : "holds";
     if (replay.wrong?.name === name) return "broken";
-    return undecidedIn(replay.properties.remarks).has(name) ? "not known here" : "holds";
+    return replay.properties.undecided.some(({ property }) => property === name) ? "not known here" : "holds";
   };
   return {
     moves: labelledMovesOf(replay),

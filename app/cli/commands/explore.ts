@@ -16,13 +16,15 @@ If a property is violated, a shortest run that violates it is listed and drawn.
 See docs/tutorial.md.
 
 --json prints {holds, complete, distinct, verdicts: [{property, kind, outcome,
-text}], counterexample, failure}, and remarks where there are any.
+text}], counterexample, failure}, and remarks where there are any. A claim that
+could not be judged is "held", with isUndecided: true.
 
 Exit codes: 0 every property holds · 1 one is violated or unknown · 2 wrong usage`;
 
 export function define(command: Command, context: Context, finish: (exitCode: number) => void): void {
   command
     .argument("<file>", "a TypeScript or JavaScript file")
+    .option("--no-types", "skip the type check")
     .option("--json", "print the results as JSON")
     .option("--open", "open the file in the page instead")
     .addHelpText("after", helpFooter)

@@ -22,8 +22,9 @@ The first runs that fail are shrunk; the smallest is shown, with a cell for a
 notebook that plays it again.
 
 --json prints {total, passed, failing: [{seed, property, sentence}], events, replay},
-and where there are any: remarks, and the numbers of seeds by property in
-happened (sometimes) and unmetAtEnd (canAlwaysReach).
+and where there are any: remarks, the numbers of seeds by property in happened
+(sometimes) and unmetAtEnd (canAlwaysReach), and the claims that could not be
+judged in undecided, with isUndecided: true.
 
 Exit codes: 0 every seed passed · 1 one failed · 2 wrong usage · 130 interrupted`;
 
@@ -45,6 +46,7 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
       new Option("--jobs <n>", "how many threads").argParser(integerParser(256)).default(usableCores(), "one per core"),
     )
     .option("--adversary", "inject many more faults, and aim them")
+    .option("--no-types", "skip the type check")
     .option("--json", "print the results as JSON")
     .option("--open", "open the file in the page instead")
     .addHelpText("after", helpFooter)

@@ -13,11 +13,14 @@ import {
   seedOptionsOf,
   messageWithLine,
 } from "./load";
+import { printTypeErrors } from "./type-errors";
 import { watchMainThread } from "./watchdog";
 import type { RunFlags } from "../run/run";
 
 export interface ExploreFlags {
   readonly json?: true;
+  /** False with `--no-types`. */
+  readonly types?: boolean;
   /** Opens the file's notebook in the browser instead. */
   readonly open?: true;
 }
@@ -87,7 +90,8 @@ const persistentNetworkHelp = `Or use network: "persistent" (and no drops or dup
 message may be late or lost, and sending it again adds no state.`;
 
 /** @returns the exit code */
-export function exploreFile(file: string, { json }: ExploreFlags, context: Context): Promise<number> {
+export async function exploreFile(file: string, { json, types }: ExploreFlags, context: Context): Promise<number> {
+  if (types !== false) await printTypeErrors(file, context);
   watchMainThread(file, context);
   return withFileInErrors(file, async () => {
     const userFile = await withBundledFile(file, context, loadUserFile);
@@ -141,7 +145,13 @@ function toJsonReport(exploration: Exploration, fileWarnings: readonly string[])
     holds,
     complete,
     distinct,
-    verdicts: verdicts.map(({ property, kind, outcome, text }) => ({ property, kind, outcome, text })),
+    verdicts: verdicts.map(({ property, kind, outcome, text, isUndecided }) => ({
+      property,
+      kind,
+      outcome,
+      text,
+      ...(isUndecided && { isUndecided }),
+    })),
     counterexample: runToDisplay(exploration) ? exploration.replay.split("\n") : null,
     failure: failure ? messageWithLine(failure.error) : null,
     ...(remarks.length === 0 ? {} : { remarks }),

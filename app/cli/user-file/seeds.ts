@@ -5,6 +5,7 @@ import { exitCodes } from "../errors";
 import type { FormattedReport, SeedResults } from "../seeds-thread";
 import { formatProgressBar, StatusLine } from "../terminal";
 import { withBundledFile } from "./bundle";
+import { printTypeErrors } from "./type-errors";
 import { WorkerPool } from "./worker-pool";
 
 export interface SeedsFlags {
@@ -17,6 +18,8 @@ export interface SeedsFlags {
   /** Replaces the file's faults with those of the adversary, a random fault injector. */
   readonly adversary?: true;
   readonly json?: true;
+  /** False with `--no-types`. */
+  readonly types?: boolean;
   /** Opens the file's notebook in the browser instead. */
   readonly open?: true;
 }
@@ -26,7 +29,8 @@ const maxChunkSize = 50;
 /** The number of failing runs to shrink, which is the same as in `checkSeeds`. */
 const maxRunsToShrink = 5;
 
-export function runSeeds(file: string, flags: SeedsFlags, context: Context): Promise<number> {
+export async function runSeeds(file: string, flags: SeedsFlags, context: Context): Promise<number> {
+  if (flags.types !== false) await printTypeErrors(file, context);
   return withBundledFile(file, context, (url) => checkBundle(url, file, flags, context));
 }
 
@@ -70,7 +74,7 @@ async function checkWithProgress(
   chunks: readonly (readonly number[])[],
   { seeds: count }: SeedsFlags,
   context: Context,
-): Promise<SeedResults> {
+): Promise<SeedsReport> {
   const line = new StatusLine(context.error);
   let results = new SeedsReport({ total: 0, failing: [], neverHeld: [], notJudged: [], events: 0, replay: "" });
   try {
@@ -91,8 +95,8 @@ function selectSeedsToShrink({ failing }: SeedResults): readonly number[] {
   return sameFailures.slice(0, maxRunsToShrink).map(({ seed }) => seed);
 }
 
-function printReport(results: SeedResults, report: FormattedReport, { json }: SeedsFlags, { out }: Context): void {
-  const { total, failing, events, happened = {}, unmetAtEnd = {}, remarks = [] } = results;
+function printReport(results: SeedsReport, report: FormattedReport, { json }: SeedsFlags, { out }: Context): void {
+  const { total, failing, events, happened, unmetAtEnd, remarks, undecided, isUndecided } = results;
   if (json) {
     const passed = total - failing.length;
     out.line(
@@ -106,6 +110,8 @@ function printReport(results: SeedResults, report: FormattedReport, { json }: Se
           ...(Object.keys(happened).length === 0 ? {} : { happened }),
           ...(Object.keys(unmetAtEnd).length === 0 ? {} : { unmetAtEnd }),
           ...(remarks.length === 0 ? {} : { remarks }),
+          ...(undecided && { undecided }),
+          ...(isUndecided && { isUndecided }),
         },
         null,
         2,

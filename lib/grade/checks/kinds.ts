@@ -143,7 +143,7 @@ function seedsOutcome(
   check: CheckSeedsOptions["check"],
   wrongAtMs: SeedsOptions["wrongAtMs"],
 ): Outcome {
-  const undecided = report.holds ? undecidedText(report.remarks) : undefined;
+  const undecided = report.holds ? undecidedText(report) : undefined;
   const coverage = `${report.passed} of ${report.total} seeds passed${undecided === undefined ? "" : `, but ${undecided}`}`;
   const [first] = report.failing;
   const unreachedGoal = report.neverHeld[0];
@@ -246,7 +246,7 @@ export function exhaustive({ explore: options, ...check }: ExhaustiveOptions): C
 function explorationOutcome(exploration: Exploration): Outcome {
   if (exploration.stoppedBy === "memory") throw new OutOfMemory("took more memory than there is");
   const { counterexample, failure, distinct } = exploration;
-  const undecided = undecidedText(exploration.remarks);
+  const undecided = undecidedText(exploration);
   const passMessage =
     undecided === undefined ? `holds in all ${distinct} states` : `${undecided} after ${distinct} states`;
   if (hasPassed(exploration)) return { passed: true, coverage: passMessage, message: passMessage };

@@ -228,7 +228,7 @@ function summariseResult(exploration: Exploration): string {
   const violatedVerdict = exploration.verdicts.find((verdict) => verdict.outcome === "violated");
   if (violatedVerdict) return `✗ "${violatedVerdict.property}" is ${violatedVerdict.text}`;
   if (exploration.failure) return `✗ ${exploration.failure.error.message}`;
-  const undecided = undecidedText(exploration.remarks);
+  const undecided = undecidedText(exploration);
   if (undecided !== undefined) return `? ${undecided}: ${describeCoverage(exploration)}`;
   if (exploration.holds)
     return `✓ all properties hold: ${describeCoverage(exploration)}${mergedTimesSuffix(exploration)}`;

@@ -8,6 +8,7 @@ import type { RunContinuation } from "./graph";
 import { counted, formatThousands } from "./limits";
 import type { Stop } from "./limits";
 import { undecidedText, withoutUndecided } from "../../options/undecided";
+import type { UndecidedClaim } from "../../options/undecided";
 
 /** A property that is evaluated on the state that the search is currently visiting. */
 export interface CheckedProperty {
@@ -130,6 +131,8 @@ export interface Exploration {
   readonly advice?: string;
   /** Warnings, with advice, that a verdict may prove little: for example, no property was checked. */
   readonly remarks: readonly string[];
+  /** The claims that could not be judged, if there are any. They fail nothing. */
+  readonly undecided?: readonly UndecidedClaim[];
   /** The counterexample's steps in words, or what happens instead of a `sometimes`, or why there is no run to show. */
   readonly replay: string;
   toString(): string;
@@ -158,11 +161,11 @@ class PrintedExploration extends Printed {
   }
 
   get replay(): string {
-    const { holds, remarks = [] } = this as Partial<Exploration>;
+    const { holds, undecided } = this as Partial<Exploration>;
     const run = runToShow(this as Partial<Exploration>);
     if (run) return run.toString();
     return holds === true
-      ? `There is nothing to replay: ${undecidedText(remarks) ?? "all properties hold"}.`
+      ? `There is nothing to replay: ${undecidedText({ undecided }) ?? "all properties hold"}.`
       : "There is no run to replay.";
   }
 
@@ -325,8 +328,9 @@ export function withConclusion(
 }
 
 /** The remarks that the verdicts' own texts do not give. */
-export function remarksBesideVerdicts({ verdicts, remarks }: Exploration): readonly string[] {
-  return verdicts.some(({ isUndecided }) => isUndecided) ? withoutUndecided(remarks) : remarks;
+export function remarksBesideVerdicts(exploration: Exploration): readonly string[] {
+  const { verdicts, remarks } = exploration;
+  return verdicts.some(({ isUndecided }) => isUndecided) ? withoutUndecided(exploration) : remarks;
 }
 
 function verdictLine({ property, outcome, text, isUndecided }: Verdict): string {

@@ -27,7 +27,7 @@ import { ProtocolSubject } from "./protocol-subject";
 import { Search } from "./search";
 import type { StuckDiagnosis } from "./search";
 import type { Subject } from "./transition-system";
-import { undecidedIn } from "../../options/undecided";
+import { reasonsOf, undecidedField } from "../../options/undecided";
 import { earlierProperties } from "../../aliases/earlier-properties";
 import { setEarlierRun } from "../../trace/earlier-run";
 
@@ -175,12 +175,13 @@ function buildExploration(
       : {}),
   };
   const remarks = remarksOn(search);
-  const undecided = undecidedIn(remarks);
+  const undecided = subject.undecided(hasExploredAll(search));
+  const reasons = reasonsOf(undecided);
   const verdicts = subject.properties.map((property, index): Verdict => {
     const finding = search.findings[index];
     const verdictFields =
       finding === undefined
-        ? verdictWithoutFinding(search, property, undecided.get(property.name))
+        ? verdictWithoutFinding(search, property, reasons.get(property.name))
         : verdictFromFinding(search, property, finding, isInterrupted);
     return { property: property.name, kind: property.kind, ...verdictFields };
   });
@@ -190,22 +191,24 @@ function buildExploration(
     ...(failure?.error instanceof HandlerError ? { failure: reconstructFailure(search, failure.error) } : {}),
     ...counts,
     remarks,
+    ...undecidedField(undecided),
     ...(advice === "" ? {} : { advice }),
   });
 }
 
+const hasExploredAll = ({ stop, failure, isAllLeftOut }: Search): boolean =>
+  stop === undefined && !failure && !isAllLeftOut;
+
 function remarksOn(search: Search): readonly string[] {
   const {
     subject,
-    stop,
-    failure,
     generated,
     distinct,
     deadEnds,
     isAllLeftOut: withinExcludesAll,
     isBoundVague: withinReturnedUndefined,
   } = search;
-  const remarks = [...subject.remarks(stop === undefined && !failure && !withinExcludesAll)];
+  const remarks = [...subject.remarks(hasExploredAll(search))];
   remarks.push(...remarksOnPass({ hasRule: subject.properties.length > 0 }));
   if (withinExcludesAll) {
     remarks.push(

@@ -95,7 +95,7 @@ function describeOutcome(exploration: Exploration): string {
     return `"${counterexample.property}" is violated after ${counted(counterexample.steps, "step")}\n${String(counterexample)}`;
   const violatedVerdict = exploration.verdicts.find((verdict) => verdict.outcome === "violated");
   if (violatedVerdict) return `"${violatedVerdict.property}" ${violatedVerdict.text}.`;
-  const undecided = undecidedText(exploration.remarks);
+  const undecided = undecidedText(exploration);
   if (undecided !== undefined) return `${undecided} (${describeCoverage(exploration)}).`;
   if (exploration.complete)
     return `no violation within these bounds (${describeCoverage(exploration)}). So why is this guard there?`;

@@ -8,7 +8,8 @@ import { explore } from "./explore";
 import { formatThousands } from "./limits";
 import type { ExploreOptions, Setting } from "./options";
 import { settingOf } from "./options";
-import { undecidedText } from "../../options/undecided";
+import { undecidedField, undecidedText } from "../../options/undecided";
+import type { UndecidedClaim } from "../../options/undecided";
 
 /** The assumptions that can be made of single nodes, as in `no crashes of A, B`. */
 export const nodeAssumptions = ["no crashes", "crashed for good", "restarts"] as const;
@@ -36,6 +37,8 @@ export interface Widened {
   readonly run?: string;
   /** The search's warnings that its outcome may prove little. Absent if there are none. */
   readonly remarks?: readonly string[];
+  /** The claims that could not be judged, if there are any. They fail nothing. */
+  readonly undecided?: readonly UndecidedClaim[];
 }
 
 interface Widening {
@@ -166,6 +169,7 @@ export function judge(
   const result = {
     ...outcomeOf(change, search, limits.states, assumption),
     ...(remarks.length > 0 ? { remarks } : {}),
+    ...undecidedField(search.undecided ?? []),
   };
   if (result.outcome !== "holds" || heldBack === 0 || (options.firings ?? Infinity) === (checkedFirings ?? Infinity))
     return result;
@@ -191,7 +195,7 @@ function outcomeOf(change: string, search: Exploration, stateLimit: number, assu
   }
   if (verdicts.length === 0)
     return { change, outcome: "undecided", detail: "no property that could break was checked" };
-  const undecided = undecidedText(search.remarks);
+  const undecided = undecidedText(search);
   if (undecided !== undefined) return { change, outcome: "undecided", detail: undecided };
   const open = verdicts.filter(({ outcome }) => outcome !== "held").map(({ property }) => property);
   if (open.length === 0) return { change, outcome: "holds" };

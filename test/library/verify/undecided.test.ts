@@ -1,6 +1,7 @@
 /** A claim that was not judged gets no tick, and `showUnlessHolds` is silent only while everything holds. */
 import { abdRegister, always, checkContract, checkSeeds, crashEverywhere, endings, explore, knockOut } from "distlab";
 import { safetyOf, sequential, service, showUnlessHolds, sometimes, verdict, verdictTable } from "distlab";
+import { everyStep, SeedsReport, simulate } from "distlab";
 import { describe, expect, test, vi } from "vitest";
 
 const Ann = [{ kind: "write", value: 1 }, { kind: "read" }] as const;
@@ -32,6 +33,49 @@ describe.each([
 
   test("fails nothing", () => {
     expect(explore(options)).toMatchObject({ holds: true, verdicts: [{ outcome: "held", isUndecided: true }] });
+  });
+});
+
+describe("programs find an undecided claim in a field", () => {
+  const options = { protocol, properties: [linearizable] };
+  const unread = everyStep(
+    "rises",
+    (state: { term?: number }) => state.term,
+    (before, after) => after > before,
+  );
+  const seedsWith = (state: { term?: number }) =>
+    checkSeeds({
+      seeds: 2,
+      properties: [unread],
+      run: () => ({ protocol: { A: { name: "node", start: () => ({ ...state }), onMessage() {} } } }),
+    });
+
+  test.each([
+    ["explore", () => explore(options)],
+    ["simulate", () => simulate(options)],
+    ["checkSeeds", () => checkSeeds({ seeds: 2, run: () => options })],
+  ])("of %s", (_checker, check) => {
+    expect(check().undecided).toEqual([{ property: name, reason: expect.stringContaining("more than this store") }]);
+  });
+
+  test("of seeds, whose outcome stays held", () => {
+    expect(seedsWith({})).toMatchObject({ holds: true, outcome: "held", isUndecided: true });
+    expect(seedsWith({ term: 1 }).isUndecided).toBeUndefined();
+  });
+
+  test("of merged batches, unless one of them reads a value", () => {
+    const [read, notRead] = [seedsWith({ term: 1 }), seedsWith({})];
+    expect(notRead.mergedWith(notRead).isUndecided).toBe(true);
+    expect(notRead.mergedWith(read).isUndecided).toBeUndefined();
+    expect(read.mergedWith(checkSeeds({ seeds: 1, run: () => options })).isUndecided).toBe(true);
+  });
+
+  test("of a stored report that has it only as a remark", () => {
+    const remark =
+      'No value was read, so the property "rises" is undecided: its first function returned undefined for every state.';
+    const stored = { total: 1, failing: [], neverHeld: [], notJudged: [], events: 1, replay: "", remarks: [remark] };
+    expect(new SeedsReport(stored).mergedWith(seedsWith({})).undecided).toEqual(seedsWith({}).undecided);
+    expect(seedsWith({ term: 1 }).mergedWith(stored).isUndecided).toBeUndefined();
   });
 });
 

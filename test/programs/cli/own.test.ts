@@ -52,7 +52,7 @@ test("the tutorial shows the file, and each of its commands prints what it says"
     else {
       const results = [...text.matchAll(/^npx distlab (.*)/gm)].map(([, line]) => type(line!));
       statuses.push(...results.map(({ status }) => status));
-      for (const { stdout } of results) expect(stdout).not.toContain("never began");
+      for (const { stdout, stderr } of results) expect(stdout + stderr).not.toMatch(/never began|TypeScript says/);
       printed = results.at(-1)!.stdout;
     }
   }
@@ -78,14 +78,14 @@ test(
 
 test("seeds finds the split vote as a deadlock, and draws it", () => {
   const withGoal = template.replaceAll("sometimes", "canAlwaysReach").replace("[100, 300]", "[100, 100]");
-  const { status, stdout } = typeWith(withGoal, "seeds --seeds 10");
+  const { status, stdout } = typeWith(withGoal, "seeds --seeds 10 --no-types");
   expect(status).toBe(1);
   expect(stdout).toContain('From here nothing more can happen, and "a leader is elected" does not hold');
   expect(stdout).toContain("VIOLATION");
 });
 
 test("the tutorial's bank takes the money twice", () => {
-  const { status, stdout } = typeWith(blocks.at(-1)!.text, "explore --json");
+  const { status, stdout } = typeWith(blocks.at(-1)!.text, "explore --json --no-types");
   expect(status).toBe(1);
   expect(JSON.parse(stdout)).toMatchObject({
     holds: false,
@@ -124,9 +124,33 @@ test.each([
   ],
   ["no default export", "export const protocol = {};", /write export default \{ protocol, properties, faults \}\n$/],
 ])("%s is named", (_what, text, expected) => {
-  const { status, stdout, stderr } = typeWith(text, "explore");
+  const { status, stdout, stderr } = typeWith(text, "explore --no-types");
   expect(status).toBe(1);
   expect(stdout + stderr).toMatch(expected);
+});
+
+const misspelt = `import { basename } from "node:path";
+import { everyStep } from "distlab/core";
+import type { Protocol } from "distlab";
+type State = { term: number };
+const A: Protocol<State, null, "tick"> = {
+  name: basename(process.cwd()),
+  start: (_self, _saved, out) => (out.setTimer("tick", [1, 1]), { term: 1 }),
+  onTimer: (state) => void (state.term = 0),
+  onMessage() {},
+};
+const rises = everyStep("a term rises", (state: State) => state.trem, (before, after) => after > before);
+export default { protocol: { A }, properties: [rises] };
+`;
+
+test.each([
+  ["explore", { holds: true, verdicts: [{ outcome: "held", isUndecided: true }] }],
+  ["seeds --seeds 8 --jobs 1", { passed: 8, isUndecided: true, undecided: [{ property: "a term rises" }] }],
+])("%s names a misspelt field and nothing of Node, and marks the claim as undecided", (command, report) => {
+  const { status, stdout, stderr } = typeWith(misspelt, `${command} --json`);
+  expect(stderr).toMatch(/^TypeScript says.*\n {2}mine\.ts:11: Property 'trem' does not exist on type 'State'.*\n$/);
+  expect(JSON.parse(stdout)).toMatchObject(report);
+  expect(status).toBe(0);
 });
 
 test("nothing is overwritten, and no option is without effect", () => {

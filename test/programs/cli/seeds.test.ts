@@ -14,7 +14,9 @@ function type(text: string, ...flags: string[]) {
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, "check.ts");
   writeFileSync(file, text);
-  const { status, stdout, stderr } = spawnSync(process.execPath, [main, "seeds", file, ...flags], { encoding: "utf8" });
+  const { status, stdout, stderr } = spawnSync(process.execPath, [main, "seeds", file, "--no-types", ...flags], {
+    encoding: "utf8",
+  });
   return { status, stdout, stderr: stderr.replaceAll(file, "check.ts") };
 }
 

@@ -35,7 +35,7 @@ export interface Storyboard {
   readonly ending?: StoryEnding;
   /** Whether the frames are moves in the task's words, numbered from 1, each of which may sum up several steps. */
   readonly isInWords?: boolean;
-  /** A hint that follows from these moves. */
+  /** A hint that follows from this run. */
   readonly hint?: string;
 }
 
@@ -120,6 +120,8 @@ export interface StoryEnding {
   readonly lastProgress?: number;
   /** In a shrunk run, messages and timers may be late up to this step. */
   readonly lastFaulty?: number;
+  /** Whether the mistake lies in an earlier step, so that a short report leaves this summary out first. */
+  readonly isMinor?: boolean;
   /** The steps that repeat after `lastProgress`. */
   readonly repeats: readonly StoryFrame[];
   /** The servers' timers and states at the end of the run. */

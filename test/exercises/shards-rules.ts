@@ -99,6 +99,8 @@ export const onlyOwnerStores =
     return undefined;
   };
 
+const sizeOf = (data: Data = null): number => JSON.stringify(data).length;
+
 const isRecord = (data: Data | undefined): boolean => typeof data === "object" && data !== null && !Array.isArray(data);
 
 /** The changes to fields that are named after the shard, such as `slots.s1.status`. Its values are shown separately. */
@@ -129,8 +131,38 @@ function repeatNotes({ message, before, after }: LabStep, held: readonly string[
   return now! > old! ? [`stores "${token}" once more`] : [];
 }
 
+/** The path to the innermost field that has most of the data's characters, down to a record of values. */
+function largestField(data: Data): readonly string[] {
+  if (!isRecord(data)) return [];
+  const [name, part] = Object.entries(fieldsOf(data)).find(([, one]) => 2 * sizeOf(one) > sizeOf(data)) ?? [];
+  return name === undefined || name.includes("/") ? [] : [name, ...largestField(part!)];
+}
+
+/** For a group that keeps an old copy on its disk: its last save, and a later step that frees only its memory. */
+function diskStory(steps: readonly LabStep[], owner: string): { notes: Map<LabStep, LabNote>; hint?: string } {
+  const lastSave = groups
+    .filter((group) => group !== owner)
+    .map((group) => steps.findLast(({ node, saved }) => node === group && saved !== undefined))
+    .find((step) => sizeOf(step?.saved) > diskMax);
+  if (lastSave === undefined) return { notes: new Map() };
+  const { node: group, saved = null } = lastSave;
+  const field = largestField(saved).join(".").slice(0, 60);
+  const text = `its last save has ${sizeOf(saved)} characters${field && `, most of them in ${field}`}`;
+  const notes = new Map([[lastSave, { text, isKey: true }]]);
+  const deletion = steps.findLast(({ node, before }) => node === group && sizeOf(before) > diskMax);
+  if (deletion === undefined || deletion.number <= lastSave.number || sizeOf(deletion.after) > diskMax)
+    return { notes };
+  notes.set(deletion, { text: "saves nothing, so its disk keeps the copy", isKey: true });
+  return { notes, hint: `${group} has deleted its copy in memory. Which line saves that deletion?` };
+}
+
 /** A shard is recognised by its appended texts, wherever a design keeps or sends them. */
-export function shardStory({ about }: LabProblem, tasks: readonly Task[], maps: readonly ShardMap[]): LabStory {
+export function shardStory(
+  { about, rule }: LabProblem,
+  steps: readonly LabStep[],
+  tasks: readonly Task[],
+  maps: readonly ShardMap[],
+): LabStory {
   if (typeof about !== "string") return { subject: "the run" };
   const tokens = [...new Set(tasks.flatMap(({ shard, token }) => (shard === about && token ? token : [])))];
   function tokensIn(data: Data): string[] {
@@ -165,12 +197,17 @@ export function shardStory({ about }: LabProblem, tasks: readonly Task[], maps: 
     ];
   }
   const newestAt = (step: LabStep): number => (step.state("controller") as Controller | null)?.newest ?? 0;
+  const disk = rule === rules.deleted ? diskStory(steps, maps.at(-1)![about]!) : undefined;
   return {
     subject: `shard ${about}`,
+    hint: disk?.hint,
+    isAboutEarlierStep: disk?.hint !== undefined,
     notes(step) {
       if (step.kind === "lose" || step.kind === "duplicate") return [];
-      if (groups.includes(step.node))
-        return [...changesTo(about, step.before, step.after).slice(0, 2), ...groupNotes(step)];
+      if (groups.includes(step.node)) {
+        const changes = changesTo(about, step.before, step.after).slice(0, 2);
+        return [...changes, ...groupNotes(step), ...[disk?.notes.get(step) ?? []].flat()];
+      }
       if (step.node !== "controller" || step.kind !== "timer") return [];
       const number = newestAt(step);
       const [from, to] = [maps[number - 1]![about], maps[number]![about]];

@@ -9,6 +9,8 @@ import { lab } from "./lab";
 export interface ChallengeExerciseOptions {
   /** The closing note, shown after a pass: how the reference solution differs from other right answers. */
   readonly difference: string;
+  /** By a score's name: the hint that is shown if that score is the first above its par. Default: the level's. */
+  readonly scoreHints?: { readonly [score: string]: string };
   /** One entry per level. `hint` is shown with a failure, and `hints` one by one when the learner asks. */
   readonly levels: readonly { readonly points: number; readonly hint: string; readonly hints: readonly string[] }[];
 }
@@ -17,7 +19,7 @@ export interface ChallengeExerciseOptions {
  * Defines the exercise for a challenge. The answer exports `server`, and may import `sequential` and `keyValueService`.
  * @throws RangeError where the levels are not those of the challenge
  */
-export function challenge(name: ChallengeName, { difference, levels }: ChallengeExerciseOptions): Exercise {
+export function challenge(name: ChallengeName, { difference, scoreHints, levels }: ChallengeExerciseOptions): Exercise {
   const definition = challenges[name];
   if (levels.length !== definition.levels.length)
     throw new RangeError(`levels is ${levels.length} long; it must have ${definition.levels.length}`);
@@ -29,7 +31,7 @@ export function challenge(name: ChallengeName, { difference, levels }: Challenge
       points,
       hint,
       hints,
-      ruleHints: { [lateRule]: lateHint },
+      ruleHints: { ...scoreHints, [lateRule]: lateHint },
       ...planOf(definition, level),
     };
   });

@@ -12,6 +12,8 @@ import { fieldsOf, gainsOf } from "../storyboard/annotations";
 import type { LabNote, LabStep, LabStory } from "../storyboard/annotations";
 import { asView, disputeOf, entryAt, nameOf, commitIndexOf } from "./conflicting-entries";
 import type { ViolationSubject, Dispute } from "./conflicting-entries";
+import { rules } from "./invariant-monitor";
+import type { StoreCommand } from "./types";
 
 /**
  * Selects and annotates the key steps of a failing run. The dispute is the log position, commands and servers that the
@@ -42,10 +44,13 @@ export function storeStory(problem: LabProblem, steps: readonly LabStep[], serve
     about.connected &&
     steps.findLast(({ view, viewBefore }) => asView(viewBefore).leads !== null && asView(view).leads === null);
   const reports = about.connected ? [] : reportsBeforeCommit(steps, servers, dispute);
+  const isFalseAcknowledgement = problem.rule === rules.acknowledged;
   const positions =
     position === undefined ? [] : position > 1 && servers.length <= 3 ? [position - 1, position] : [position];
   return {
     subject: about.isElection === true ? "the elections" : subjectParts.join(" and ") || "the end of the run",
+    hint: snapshotHint(dispute, steps.at(-1)!),
+    isAboutEarlierStep: isFalseAcknowledgement,
     nodes: dispute.servers.length > 0 && about.connected ? dispute.servers : servers,
     notes: (step) =>
       servers.includes(step.node) && step.number > 0
@@ -54,12 +59,12 @@ export function storeStory(problem: LabProblem, steps: readonly LabStep[], serve
               step === lastResignation ? { ...note, isMinor: false } : note,
             ),
             ...(step === timeout ? [{ text: "the change of leader follows this timer" }] : []),
-            ...(isUnsteady ? [] : oldMessageNotes(step, servers)),
+            ...(isUnsteady ? [] : [...oldMessageNotes(step, servers), ...earlierEpochNotes(step)]),
             ...(reports.includes(step)
               ? [{ text: `learns nothing more from ${step.from} before it commits ${position}` }]
               : []),
             ...positionNotes(step, dispute),
-            ...commandNotes(step, dispute),
+            ...commandNotes(step, dispute, isFalseAcknowledgement ? about.command : undefined),
             ...doubleWriteNotes(step, dispute),
             ...snapshotNotes(step, dispute, steps.at(-1)!),
           ]
@@ -73,6 +78,16 @@ export function storeStory(problem: LabProblem, steps: readonly LabStep[], serve
       cell: (step) => cellOf(step.viewOf(node), positions),
     })),
   };
+}
+
+/**
+ * A hint if the server that answered has a snapshot of a write that its reply repeats or lacks. A server that has not
+ * reached a missing write has given a stale read, which no snapshot explains.
+ */
+function snapshotHint({ position, servers: [server], wrongWrite }: Dispute, lastStep: LabStep): string | undefined {
+  if (wrongWrite === undefined || position === undefined || server === undefined) return undefined;
+  if (asView(lastStep.viewOf(server)).compacted < position) return undefined;
+  return `Find the step in which ${server}'s snapshot first covers position ${position}. What should ${server} know about that write from then on, and what does it know?`;
 }
 
 /** A command that waits because the servers have lost their leader is explained by their elections. */
@@ -136,6 +151,23 @@ function oldMessageNotes(step: LabStep, servers: readonly NodeId[]): readonly La
   return [{ text: `acts on a message from before it led epoch ${leads}` }];
 }
 
+/** The epoch in which a leader sent the step's message, if the same server now leads a later one. */
+function earlierEpochOf(step: LabStep): number | undefined {
+  if (step.kind !== "deliver" || step.sentIn === undefined) return undefined;
+  const [epoch, now] = [step.sentIn.view, step.viewOf(step.sentIn.node)].map((view) => asView(view).leads);
+  return typeof epoch === "number" && typeof now === "number" && epoch < now ? epoch : undefined;
+}
+
+/** Notes if a server responds to a message that its leader sent in an earlier epoch, and if the leader acts on that. */
+function earlierEpochNotes(step: LabStep): readonly LabNote[] {
+  const { sentIn, node, before, after, sent } = step;
+  if (step.view === null || sentIn === undefined || (before === after && sent.length === 0)) return [];
+  const epoch = earlierEpochOf(step);
+  if (epoch !== undefined) return [{ text: `responds to a message from when ${sentIn.node} led epoch ${epoch}` }];
+  const answeredEpoch = sentIn.from === node ? earlierEpochOf(sentIn) : undefined;
+  return answeredEpoch === undefined ? [] : [{ text: `acts on the answer to its message of epoch ${answeredEpoch}` }];
+}
+
 /** A note if the server starts or stops leading. Elections before `recentEpoch` may be omitted for lack of room. */
 function leaderNotes({ view, viewBefore, kind }: LabStep, recentEpoch: number): readonly LabNote[] {
   const oldEpoch = asView(viewBefore).leads;
@@ -174,6 +206,7 @@ function positionNotes(step: LabStep, { position }: Dispute): readonly LabNote[]
     notes.push({
       text: `${text} at ${position}`,
       field: `view.${wasCommitted ? "committed" : "uncommitted"}${newEntry ? "+" : "-"}`,
+      isKey: newEntry === undefined && newView.compacted > oldView.compacted,
     });
   }
   if (isCommitted && !wasCommitted && !isCompacted)
@@ -183,9 +216,10 @@ function positionNotes(step: LabStep, { position }: Dispute): readonly LabNote[]
   return notes;
 }
 
+/** A note if a server's snapshot changes. It is always shown if a named server gets the disputed position that way. */
 function snapshotNotes(
-  { node, view, viewBefore }: LabStep,
-  { position = 0 }: Dispute,
+  { kind, node, view, viewBefore }: LabStep,
+  { position = 0, servers }: Dispute,
   lastStep: LabStep,
 ): readonly LabNote[] {
   const oldCompacted = asView(viewBefore).compacted;
@@ -193,17 +227,26 @@ function snapshotNotes(
   if (oldCompacted === newCompacted) return [];
   const isFinal = position === 0 && newCompacted === asView(lastStep.viewOf(node)).compacted;
   const isMinor = !isFinal && newCompacted > oldCompacted && (position <= oldCompacted || position > newCompacted);
+  const isReceived = kind === "deliver" && asView(view).leads === null && commitIndexOf(asView(viewBefore)) < position;
   return [
     {
       text: newCompacted === 0 ? "has no snapshot" : `has a snapshot up to ${newCompacted}`,
       field: "view.compacted",
       isMinor,
+      isKey: isReceived && position <= newCompacted && servers.includes(node),
     },
   ];
 }
 
-/** Notes on how a step stores, drops, commits or answers the disputed commands. */
-function commandNotes(step: LabStep, { commands, position = 0 }: Dispute): readonly LabNote[] {
+/**
+ * Notes on how a step stores, drops, commits or answers the disputed commands.
+ * @param falselyAnswered a command whose reply is the mistake
+ */
+function commandNotes(
+  step: LabStep,
+  { commands, position = 0 }: Dispute,
+  falselyAnswered?: StoreCommand,
+): readonly LabNote[] {
   const oldView = asView(step.viewBefore);
   const newView = asView(step.view);
   return commands.flatMap((command) => {
@@ -239,6 +282,7 @@ function commandNotes(step: LabStep, { commands, position = 0 }: Dispute): reado
       notes.push({
         text: isRead || value !== null ? `answers ${name} with ${briefData(value, 30)}` : `acknowledges ${name}`,
         sent,
+        isKey: falselyAnswered !== undefined && nameOf(falselyAnswered) === name,
       });
     }
     return notes.filter(({ text }, index) => notes.findIndex((other) => other.text === text) === index);

@@ -28,6 +28,8 @@ export interface Dispute {
   readonly position: number | undefined;
   readonly commands: readonly StoreCommand[];
   readonly servers: readonly NodeId[];
+  /** Set if a wrong reply has a write twice, or lacks one. */
+  readonly wrongWrite?: "repeated" | "missing" | undefined;
 }
 
 /** `compacted` counts the log positions that a snapshot has replaced, and `committed` lists the commands after them. */
@@ -76,7 +78,8 @@ export function disputeOf(subject: ViolationSubject, steps: readonly LabStep[], 
   const disputedCommands =
     subject.connected && reportedCommands.length > 0 ? reportedCommands : [...reportedCommands, ...competingCommands];
   const commands = [...new Map(disputedCommands.map((command) => [nameOf(command), command])).values()];
-  return { position, commands, servers: subject.servers ?? lag?.servers ?? wrongReply?.servers ?? [] };
+  const disputedServers = subject.servers ?? lag?.servers ?? wrongReply?.servers ?? [];
+  return { position, commands, servers: disputedServers, wrongWrite: wrongReply?.wrongWrite };
 }
 
 /**
@@ -101,11 +104,12 @@ function explainWrongReply(
     const hasTakenEffect = replies.some((reply) => reply.command === command || reply.value.includes(operation.value));
     return hasTakenEffect ? { command, times: lastReply.value.split(operation.value).length - 1 } : [];
   });
-  const suspectGroups = [writes.filter(({ times }) => times > 1), writes.filter(({ times }) => times === 0), writes];
-  const disputedCommands = (suspectGroups.find((group) => group.length > 0) ?? [])
+  const [repeated, missing] = [writes.filter(({ times }) => times > 1), writes.filter(({ times }) => times === 0)];
+  const wrongWrite = repeated.length > 0 ? "repeated" : missing.length > 0 ? "missing" : undefined;
+  const disputedCommands = ([repeated, missing, writes].find((group) => group.length > 0) ?? [])
     .slice(-2)
     .map(({ command }) => command);
-  return { commands: [...disputedCommands, lastReply.command], servers: [lastReply.from] };
+  return { commands: [...disputedCommands, lastReply.command], servers: [lastReply.from], wrongWrite };
 }
 
 /** The server that ends furthest behind, and the first position that it has not committed; undefined if none lags. */

@@ -43,6 +43,9 @@ export interface Scene {
 /** The greatest clock drift that the specification allows, in parts per million. */
 export const driftPpm = 50_000;
 
+/** A link fault cannot be ended early, so `delay` injects one of this length after another. */
+export const delayStepMs = 10;
+
 type Nodes = readonly NodeId[];
 
 export class Director implements LabScript {
@@ -128,6 +131,10 @@ export class Director implements LabScript {
   /** Waits for a random time in this range. */
   *wait(minMs: Millis, maxMs = minMs): Steps {
     yield* this.until(() => false, this.random.between(minMs, maxMs));
+  }
+
+  *waitUntil(atMs: Millis): Steps {
+    yield* this.wait(Math.max(0, atMs - this.nowMs));
   }
 
   /** Like `wait`, but scaled to the store's timeouts. Give the times that suit timeouts of 150 to 300 ms. */
@@ -268,6 +275,18 @@ export class Director implements LabScript {
     // `soonMs` is the earliest time at which a new fault can begin.
     const atMs = this.run.soonMs;
     this.run.inject(linkFault(from, to, { atMs, untilMs: atMs + forMs, ...options }));
+  }
+
+  /**
+   * Until `isOver()`, delays messages on these links to about `arrivalMs`. Unlike `hold`, it lets later messages
+   * overtake them. They are lost if their link is cut when they arrive.
+   */
+  *delay(from: Nodes, to: Nodes, arrivalMs: Millis, isOver: () => boolean): Steps {
+    while (!isOver() && this.nowMs + delayStepMs < arrivalMs) {
+      const ms = arrivalMs - this.nowMs;
+      this.alter(from, to, delayStepMs, { latencyMs: [ms, ms] });
+      yield* this.wait(delayStepMs);
+    }
   }
 
   private beginLinkFaults<Fault extends CutFault | HoldFault>(

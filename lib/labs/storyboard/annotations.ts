@@ -25,6 +25,8 @@ export interface LabStep {
   /** The view of a learner's server (the part of its state that the judge reads), before and after the step. */
   readonly viewBefore: unknown;
   readonly view: unknown;
+  /** What a learner's server has saved in this step, if anything: its whole disk from then on. */
+  readonly saved?: Data;
   /** The messages that the node sent in this step. */
   readonly sent: readonly { readonly to: NodeId; readonly message: Data }[];
   /** Any node's state after this step; null while it is down. */
@@ -45,6 +47,8 @@ export interface LabNote {
   readonly field?: string;
   /** Whether the step may be left out if there is little room. */
   readonly isMinor?: boolean;
+  /** Whether the step must be shown even in the shortest report, for example because the hint names it. */
+  readonly isKey?: boolean;
   /** For example a row's key. If a goal is never reached, the last step on each topic is shown before all others. */
   readonly topic?: string;
 }
@@ -102,6 +106,10 @@ export interface LabStory {
   readonly words?: LabWords;
   /** Describes a step's effect on the subject: `charges Ann 40`. Steps with notes are chosen first. */
   readonly notes?: (step: LabStep) => readonly (string | LabNote)[];
+  /** A hint that follows from this run. It takes the place of the hint for the broken rule. */
+  readonly hint?: string | undefined;
+  /** Whether only the deadline confirms a mistake in an earlier step. What repeats until then is left out first. */
+  readonly isAboutEarlierStep?: boolean;
   /** Whether a step concerns the subject. Default: whether its messages or changes contain the failure's value. */
   readonly involves?: (step: LabStep) => boolean;
   /** The nodes whose restarts, repeating steps and final states matter most. */

@@ -143,12 +143,14 @@ class StepReader {
       this.states.set(node, state);
       const view = this.servers.includes(node) ? shareStructure(previousStep?.view, this.system.viewOf(state)) : null;
       const sent = effects.slice(0, effectsKept).filter((effect) => effect.kind === "send");
+      const lastSave = effects.slice(0, effectsKept).findLast((effect) => effect.kind === "save");
       return {
         after: shareStructure(previousStep?.after, withoutHeld(ownFields(state))) as Data,
         view,
         effects,
         effectsKept,
         sent,
+        ...(lastSave && { saved: lastSave.saved }),
         isHeld: event.kind === "deliver" && !this.servers.includes(node) && heldIn(state).count > count,
         ...(event.kind === "deliver" && heldIn(state).lost > lost && { kind: "lose" as const }),
         ...(event.kind === "timer" && event.timer === holdingKey && oldest && this.carryingOut(node, oldest)),

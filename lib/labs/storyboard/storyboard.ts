@@ -24,6 +24,8 @@ import type { WithWaits } from "./delays-between-steps";
 const weights = {
   /** The step in which the rule is broken or the handler fails. */
   last: 100,
+  /** A step that the lab wants shown in any case. */
+  key: 98,
   /** The earlier reply that the failure contradicts. */
   contradicted: 95,
   /** The last step that made progress, in a run that then stalls or floods the network. */
@@ -99,6 +101,8 @@ export function storyboardOf(source: StorySource): Storyboard {
   }
   const progressStep = hasEnding && steps.findLast(({ number }) => number > 0 && number === lastProgress);
   if (progressStep) stepWeights.set(progressStep, weights.progress);
+  for (const [step, stepNotes] of notes)
+    if (stepNotes.some(({ isKey }) => isKey)) stepWeights.set(step, Math.max(stepWeights.get(step)!, weights.key));
   const candidates = [...stepWeights]
     .filter(
       ([step, weight]) =>
@@ -126,16 +130,18 @@ export function storyboardOf(source: StorySource): Storyboard {
     candidates,
     columns,
     cutsAt,
-    end ? linesBeforeEnding(end.repeats, serverMessageCount) : lineBudget.frames,
+    end && story.isAboutEarlierStep !== true ? linesBeforeEnding(end.repeats, serverMessageCount) : lineBudget.frames,
   );
   const ending = end && {
     ...end,
+    ...(story.isAboutEarlierStep === true && { isMinor: true }),
     repeats: withCuts(end.repeats, cutsAt, chosenFrames.map(cutsAt).at(-1)),
     ...(lastProgress !== undefined && { lastProgress }),
     ...(scheduleLength !== undefined && scheduleLength > 0 && { lastFaulty: scheduleLength }),
   };
   const shown = source.withWaits(chosenFrames);
-  return { subject: story.subject, steps: stepCount, columns, frames: shown, ...(ending && { ending }) };
+  const { subject, hint } = story;
+  return { subject, steps: stepCount, columns, frames: shown, ...(ending && { ending }), ...(hint && { hint }) };
 }
 
 /** Whether a timer fires, and is only set again. */

@@ -66,7 +66,9 @@ export function shortenFrame({ message: _message, actions, ...frame }: StoryFram
 
 /** The storyboard without its least important detail. Undefined if nothing can be spared. */
 function abridged(storyboard: Storyboard): Storyboard | undefined {
-  const { frames, ending } = storyboard;
+  const { ending, ...withoutEnding } = storyboard;
+  const { frames } = storyboard;
+  if (ending?.isMinor === true) return withoutEnding;
   if (ending && ending.repeats.length > 3) {
     const repeats = ending.repeats.filter((frame, index) => (frame.rank ?? index) < 3);
     return { ...storyboard, ending: { ...ending, repeats } };

@@ -55,8 +55,8 @@ const retryOrCrash =
 const noReply =
   "Does each request get a Reply with its seq, even a retry? If your store counts votes or copies: a server that is alone is its own majority, and gets no message that would make it count.";
 
-const lastSnapshot =
-  "If the run has a snapshot, look at the last one. What did the server know before it, and what does it know afterwards?";
+const lostToSnapshot =
+  "Find the first commit of the position. Which servers had that entry, and what does each know of it after its next snapshot?";
 const unsaved = "If a server crashes in the run, compare what it sent before its crash with what it had saved.";
 
 const hintsByRule: Hints = {
@@ -324,8 +324,7 @@ export default grading.lab({
         "A snapshot is the data, the clients' table, an index and that entry's term. Send it to a follower that needs a discarded entry. The follower ignores it unless it is beyond its commit index, keeps the later entries only if its log has the snapshot's last entry, and saves before it answers.",
       ],
       ...judged(5, 20, "snapshots keep the disk small, and lose nothing", {
-        [linearizable]: lastSnapshot,
-        "one command per position": lastSnapshot,
+        "one command per position": lostToSnapshot,
       }),
     },
     {

@@ -1,10 +1,19 @@
 /** Judges `25-four-challenges/broadcast` with the library's judge. */
 import { grading } from "distlab";
 
+const messages = "How many messages carry one value, and how many values could one message carry?";
+const hops = "On the longest path, how many hops does a value take, and how long does it wait before each?";
+
 export default grading.challenge("broadcast", {
   difference:
     "The solution sends batches over a star, which is cheap and fast, but nothing spreads while its hub is cut off. " +
     "Systems that must go on then keep redundant links, and use them when the tree breaks.",
+  scoreHints: {
+    "messages per operation": messages,
+    "median time until a value is everywhere": hops,
+    "longest time until a value is everywhere": hops,
+    "characters per operation": "How large are your messages? Does one repeat values that its receiver already has?",
+  },
   levels: [
     {
       points: 2,
@@ -24,7 +33,7 @@ export default grading.challenge("broadcast", {
     },
     {
       points: 3,
-      hint: "How many messages carry one value, and how many values could one message carry?",
+      hint: messages,
       hints: [
         "A tree reaches 25 servers over 24 links, but each hop takes 100 ms.",
         "Collect new values for a while, and send them as one batch with one acknowledgement.",
@@ -32,10 +41,10 @@ export default grading.challenge("broadcast", {
     },
     {
       points: 3,
-      hint: "On the longest path, how many hops does a value take, and how long does it wait before each?",
+      hint: hops,
       hints: [
         "Each hop costs 100 ms, plus the wait for the next batch.",
-        "Make one server the neighbour of all others, and send a batch about every 100 ms.",
+        "Make one server the neighbour of all others, and send a batch about every 100 ms. Keep it small: leave out the values that its receiver has acknowledged.",
       ],
     },
   ],

@@ -196,6 +196,13 @@ const overtaken = (service: "stock" | "pay"): LabTrial => ({
   },
 });
 
+/** Each sort of request and reply arrives after its call was repeated or given up, and the order has gone on. */
+const lateMessages = (stage: number, runs: Runs, kinds: LabLongFaults["kinds"]): LabTrial => ({
+  ...longFault(stage, runs, kinds),
+  title: "messages arrive when the order has gone on",
+  longFaults: { kinds, recordedMs: 2000, secondsMax: 2 },
+});
+
 const ruleHints = {
   [rules.charge]: "Compare the entries at pay with the order. How would pay recognise a repeat?",
   [rules.parcel]: "Compare the keys of the two parcels. How would the carrier recognise a repeat?",
@@ -257,10 +264,11 @@ export default grading.lab({
       ],
       trials: [
         interrupted(4, [20, 120]),
-        stormy(4, [15, 150]),
+        stormy(4, [15, 80]),
         longFault(4, [0, 60], ["cut"], true),
         manyTries(4, [0, 26], { refusedBy: "carrier" }),
         longFault(4, [0, 30], ["restart"]),
+        lateMessages(4, [0, 60], ["hold", "late"]),
       ],
     },
     {
@@ -278,7 +286,7 @@ export default grading.lab({
         onlyDatabase(5),
         healthy(5, [20, 150]),
         interrupted(5, [10, 80]),
-        stormy(5, [15, 150]),
+        stormy(5, [15, 70]),
         outage(5, [0, 15]),
         longFault(5, [0, 100], ["hold", "crash"]),
         longFault(5, [0, 50], ["restart", "overtaken"]),
@@ -286,6 +294,7 @@ export default grading.lab({
         contended,
         overtaken("stock"),
         overtaken("pay"),
+        lateMessages(5, [0, 70], ["busy", "late"]),
       ],
     },
     {

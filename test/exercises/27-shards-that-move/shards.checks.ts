@@ -75,7 +75,7 @@ function cluster(moves: readonly Move[], tasks: readonly Task[]): LabScene {
     limits: { perSecond: 3000, events: 30_000, shrinking: 0.15 },
     costlySafety: rightAnswers(tasks),
     liveness: allAnswered(tasks, maps.at(-1)!),
-    story: (problem) => shardStory(problem, tasks, maps),
+    story: (problem, steps) => shardStory(problem, steps, tasks, maps),
   };
 }
 
@@ -159,6 +159,105 @@ const backAndForth = (runs: LabTrial["runs"], more?: (random: Random) => Faults)
       ...cluster(shrinkable(movesOf(random, 8, ["A", "B"])), shrinkable(tasksOf(random, ["s1"]))),
       isAsynchronous: true,
       faults: (run) => all.forEach((faults) => faults?.(run)),
+    };
+  },
+});
+
+/** An append before the first move, a few operations during the moves, and a last read. */
+function sparseTasks(random: Random, untilMs: number, count: number): Task[] {
+  const append = { client: "ann", atMs: 1, shard: "s1", key: "s1/x", token: "a0;" };
+  const times = Array.from({ length: count }, () => 20 + random.index(untilMs)).toSorted((one, other) => one - other);
+  return withFinalReads(random, [append, ...tasksAt(random, times, ["s1"])], untilMs + 100);
+}
+
+type Link = readonly [from: string, to: string];
+type Period = { readonly atMs: number; readonly untilMs: number };
+
+/** Delays the replies after the first `promptCount`. A reply is what a group sends back just as a message arrives. */
+const slowReplies =
+  (
+    [asker, replier]: Link,
+    { atMs, untilMs }: Period,
+    delayAt: (nowMs: number) => number,
+    promptCount: number,
+  ): Faults =>
+  (run) => {
+    let count = 0;
+    run.inject(linkFault(asker, replier, { atMs, untilMs, latencyMs: 1 }));
+    run.afterStep(({ node, effects }) => {
+      const asks = node === asker && effects.some((effect) => effect.kind === "send" && effect.to === replier);
+      if (!asks || run.nowMs < atMs || run.nowMs >= untilMs || ++count <= promptCount) return;
+      run.inject(
+        linkFault(replier, asker, { atMs: run.nowMs + 0.99, untilMs: run.nowMs + 1.01, latencyMs: delayAt(run.nowMs) }),
+      );
+    });
+  };
+
+/** The moves are so quick that a group may still wait for the reply, even if it gives up on a call after 200 ms. */
+const quickReturn: LabTrial = {
+  title: "a shard returns and leaves again before a reply about its first move arrives",
+  runs: [16, 110],
+  scene({ random, shrinkable }) {
+    // Slow messages, and in some runs two earlier moves, bring the groups' timers out of step.
+    const earlier = random.pick([[], [], ["B", "A"]]).map((s1, place) => ({ atMs: 1 + place * 300, owners: { s1 } }));
+    const fromMs = earlier.length === 0 ? 100 : 1000;
+    const [firstAtMs, gapMs] = [fromMs + 100 + random.index(200), random.pick([70, 110, 110, 150, 220])];
+    const quick = ["B", "A", "B"].map((s1, place) => ({ atMs: firstAtMs + place * gapMs, owners: { s1 } }));
+    const moves = [...earlier, ...quick];
+    const lastAtMs = moves.at(-1)!.atMs;
+    const arrivalMs = lastAtMs + Math.round(gapMs * random.between(0.5, 1.8));
+    // The replies arrive just after the last move, or after a delay that the shortest timeouts allow.
+    const shortMs = random.chance(0.3) ? 80 + random.index(120) : undefined;
+    const delayAt = (nowMs: number): number => shortMs ?? arrivalMs - nowMs;
+    const healAtMs = arrivalMs + 200;
+    // A group that pulls asks first for the shard, and then for its deletion.
+    const isPulled = random.chance(0.15);
+    const [asker, replier] = isPulled ? ["B", "A"] : ["A", "B"];
+    return {
+      ...cluster(moves, shrinkable(sparseTasks(random, healAtMs, 2))),
+      calmAtMs: healAtMs,
+      minMs: healAtMs,
+      isAsynchronous: true,
+      faults(run) {
+        run.inject(linkFault([...groups, "controller"], groups, { atMs: 0, untilMs: fromMs, latencyMs: [1, 100] }));
+        slowReplies([asker, replier], { atMs: firstAtMs, untilMs: lastAtMs }, delayAt, Number(isPulled))(run);
+        run.inject(cutLinks([asker], [replier], { atMs: lastAtMs, healAtMs }));
+      },
+    };
+  },
+};
+
+/**
+ * Each message of the early moves arrives on time, and again while the last move is held up. By then its receiver waits
+ * for the shard, serves it or hands it over once more.
+ */
+const repeatedMove = (runs: LabTrial["runs"], hasRestart = false): LabTrial => ({
+  title: `copies of old messages arrive while a shard repeats a move${hasRestart ? " after a restart" : ""}`,
+  runs,
+  scene({ random, shrinkable }) {
+    const owners = random.pick(["BA", "BAB", "BAB", "BAB", "BCAB", "BABA"]).split("");
+    const moves = owners.map((s1, place) => ({ atMs: 100 + place * 500, owners: { s1 } }));
+    const lastAtMs = moves.at(-1)!.atMs;
+    const healAtMs = lastAtMs + 1000;
+    const senders = random.pick([["A"], ["B"], ["A", "B"]]);
+    const restarted = hasRestart ? random.pick([["A"], ["B"], groups]) : [];
+    const faults = [
+      ...moves.slice(0, -1).flatMap(({ atMs }) => {
+        const copies = { duplication: 1, reordering: 1, reorderingMs: healAtMs - atMs - 500 };
+        return [...groups, "controller", ...clients].map((from) =>
+          linkFault(from, othersThan(from), { atMs, untilMs: atMs + 500, ...copies }),
+        );
+      }),
+      // A cut would also drop the copies that are on their way.
+      ...senders.map((from) => linkFault(from, othersThan(from), { atMs: lastAtMs, untilMs: healAtMs, loss: 1 })),
+      ...restarted.map((group) => crash(group, { atMs: lastAtMs - 20, restartAtMs: lastAtMs - 10 })),
+    ];
+    return {
+      ...cluster(moves, shrinkable(sparseTasks(random, healAtMs, 12))),
+      calmAtMs: healAtMs + 700,
+      minMs: healAtMs,
+      isAsynchronous: true,
+      faults: (run) => faults.forEach((fault) => run.inject(fault)),
     };
   },
 });
@@ -369,10 +468,12 @@ export default grading.lab({
       ],
       trials: [
         staleReader([6, 30]),
-        under("some links fail in one direction", [15, 80], oneWayCut),
+        under("some links fail in one direction", [13, 65], oneWayCut),
         backAndForth([15, 120]),
-        under("the network fails at random", [10, 100], () => randomFaults(groups, [], calmAtMs)),
+        under("the network fails at random", [2, 40], () => randomFaults(groups, [], calmAtMs)),
         equalValues,
+        quickReturn,
+        repeatedMove([5, 40]),
       ],
     },
     {
@@ -389,10 +490,11 @@ export default grading.lab({
         under("a group crashes in the middle of its work", [8, 50], midStep),
         staleReader([4, 30], restarts),
         backAndForth([8, 60], restarts),
-        under("groups crash on a bad network", [10, 120], storm),
+        under("groups crash on a bad network", [7, 90], storm),
         longFault([6, 130], ["cut", "late", "hold", "late", "crash"]),
         manyTries,
         longFault([0, 30], ["restart"]),
+        repeatedMove([4, 40], true),
       ],
     },
     {

@@ -50,14 +50,14 @@ export function* deposedLeader(director: Director): Steps {
 }
 
 /** Releases ann's held reads to the server, and waits briefly for a few more operations. */
-function* releaseReads(director: Director, server: NodeId): Steps {
+export function* releaseReads(director: Director, server: NodeId): Steps {
   const targetCount = director.history.length + 4;
   director.release(["ann"], [server]);
   yield* director.until(() => director.history.length >= targetCount, 60);
 }
 
 /** Delivers a new read to the deposed leader, and then its followers' replies from before the new election. */
-function* deliverStaleReplies(director: Director, leader: NodeId, readers: readonly NodeId[] = ["cy"]): Steps {
+export function* deliverStaleReplies(director: Director, leader: NodeId, readers: readonly NodeId[] = ["cy"]): Steps {
   const followers = director.others(leader);
   const initialCount = director.history.length;
   yield* director.until(() => director.history.slice(initialCount).some(({ client }) => client === "cy"), 800);

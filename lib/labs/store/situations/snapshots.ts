@@ -5,8 +5,9 @@
  * held client writes, and `ledger.top` is the highest committed position (`topOf`: on one server).
  * `compactedOf` counts the positions in a server's snapshot, and `connect` partitions the servers into groups.
  */
-import type { Millis, NodeId } from "../../../protocol";
+import type { NodeId } from "../../../protocol";
 import { healAndCheckLiveness } from "../liveness";
+import { delayStepMs } from "../director";
 import type { Director, Steps } from "../director";
 
 /**
@@ -36,12 +37,12 @@ export function* messagesBeforeSnapshot(director: Director): Steps {
   const otherServers = director.others(follower);
   const arrivalMs = director.paced(2500);
   director.cut([follower], otherServers);
-  yield* delayMessages(director, otherServers, follower, arrivalMs, () => director.leader() !== undefined);
+  yield* director.delay(otherServers, [follower], arrivalMs, () => director.leader() !== undefined);
   director.heal([follower], otherServers);
   const hasSnapshot = (): boolean => otherServers.some((server) => director.ledger.compactedOf(server) > 0);
   director.hasReached = yield* director.until(hasSnapshot, arrivalMs - director.nowMs);
   director.cut(clients, servers);
-  yield* waitUntil(director, arrivalMs + 2 * faultDurationMs);
+  yield* director.waitUntil(arrivalMs + 2 * delayStepMs);
   yield* healAndCheckLiveness(director);
 }
 
@@ -60,8 +61,8 @@ export function* answerBeforeSnapshot(director: Director): Steps {
   director.heal([leader], [follower]);
   const answeredMs = director.nowMs + director.paced(80);
   const arrivalMs = director.nowMs + director.paced(600);
-  yield* delayMessages(director, [follower], leader, arrivalMs, () => director.nowMs >= answeredMs);
-  yield* waitUntil(director, arrivalMs - 50);
+  yield* director.delay([follower], [leader], arrivalMs, () => director.nowMs >= answeredMs);
+  yield* director.waitUntil(arrivalMs - 50);
   // The follower gets the backlog in order, and does not learn that it is committed.
   director.connect([leader, follower]);
   // `alter` changes links for a time, and `hold` delays their messages until `release`.
@@ -70,7 +71,7 @@ export function* answerBeforeSnapshot(director: Director): Steps {
   yield* director.letThrough(leader);
   director.cut([leader], [follower]);
   director.release([follower], [leader]);
-  yield* waitUntil(director, arrivalMs);
+  yield* director.waitUntil(arrivalMs);
   director.hasReached = ledger.topOf(leader) > ledger.topOf(follower);
   director.heal([leader], [follower]);
   // Wait until the follower takes or receives a snapshot.
@@ -78,22 +79,58 @@ export function* answerBeforeSnapshot(director: Director): Steps {
   yield* healAndCheckLiveness(director, [leader]);
 }
 
-/** A link fault cannot be ended early, so `delayMessages` injects one short fault after another. */
-const faultDurationMs = 10;
-
-/** Until `isOver()`, delays messages on these links to about `arrivalMs`. Later messages can overtake them. */
-function* delayMessages(
-  director: Director,
-  from: readonly NodeId[],
-  to: NodeId,
-  arrivalMs: Millis,
-  isOver: () => boolean,
-): Steps {
-  while (!isOver() && director.nowMs + faultDurationMs < arrivalMs) {
-    const ms = arrivalMs - director.nowMs;
-    director.alter(from, [to], faultDurationMs, { latencyMs: [ms, ms] });
-    yield* director.wait(faultDurationMs);
-  }
+/**
+ * A follower misses a batch of writes, and its refusal is delayed. It gets two more batches, and the leader compacts all
+ * but the last. The refusal then makes the leader send that snapshot, which arrives after the leader has counted the
+ * follower's copy of the last batch.
+ */
+export function* snapshotAfterEntries(director: Director): Steps {
+  const { random, servers, clients } = director;
+  const leader = yield* director.establishedLeader();
+  if (leader === undefined) return yield* healAndCheckLiveness(director);
+  const [follower, other] = random.shuffled(director.others(leader)) as [NodeId, NodeId];
+  director.cut(clients, servers);
+  director.cut([leader], [follower]);
+  yield* director.letThrough(leader);
+  yield* director.wait(16);
+  director.heal([leader], [follower]);
+  const answeredMs = director.nowMs + director.paced(80);
+  const arrivalMs = director.nowMs + director.paced(400);
+  yield* director.delay([follower], [leader], arrivalMs, () => director.nowMs >= answeredMs);
+  yield* director.waitUntil(arrivalMs - 50);
+  // Both batches reach the follower in order, and its acknowledgements are slower than the old refusal.
+  director.alter([leader], [follower, other], 50, { latencyMs: [1, 1] });
+  director.alter([follower], [leader], 50, { latencyMs: [100, 100] });
+  director.hold([other], [leader]);
+  yield* director.letThrough(leader);
+  director.cut([leader], [other]);
+  yield* director.letThrough(leader);
+  director.cut([leader], [follower]);
+  director.release([other], [leader]);
+  yield* director.waitUntil(arrivalMs - 1);
+  // Only the leader's first message after the refusal gets through. In some runs, its next heartbeat overtakes it.
+  const isOvertaken = random.chance(0.25);
+  const snapshotMs = arrivalMs + (isOvertaken ? 160 : 110);
+  director.heal([leader], [follower]);
+  yield* director.delay([leader], [follower], snapshotMs, watchForAnswer(director, leader, follower));
+  director.cut([leader], [follower]);
+  yield* director.waitUntil(isOvertaken ? arrivalMs + 90 : snapshotMs - 1);
+  director.heal([leader], [follower]);
+  if (isOvertaken) yield* director.waitUntil(snapshotMs + delayStepMs);
+  director.hasReached = isOvertaken || (yield* director.snapshotBy([follower], 50));
+  director.connect();
+  yield* director.reboot(follower);
+  yield* healAndCheckLiveness(director, [leader]);
 }
 
-const waitUntil = (director: Director, atMs: Millis): Steps => director.wait(Math.max(0, atMs - director.nowMs));
+/** Returns a function that tells whether the server has since heard from its peer, and then sent something to it. */
+function watchForAnswer(director: Director, server: NodeId, peer: NodeId): () => boolean {
+  let hasHeard = false;
+  let hasAnswered = false;
+  director.run.afterStep(({ node, input, effects }) => {
+    if (node !== server) return;
+    hasHeard ||= input.kind === "message" && input.from === peer;
+    hasAnswered ||= hasHeard && effects.some((effect) => effect.kind === "send" && effect.to === peer);
+  });
+  return () => hasAnswered;
+}

@@ -197,6 +197,14 @@ export function shardStory(
     ];
   }
   const newestAt = (step: LabStep): number => (step.state("controller") as Controller | null)?.newest ?? 0;
+  // A shard that never arrives was last seen here, even if an earlier handover had the same notes.
+  const lastHandover = steps.findLast(
+    ({ kind, node, from = "", before, after }) =>
+      kind === "deliver" &&
+      groups.includes(node) &&
+      groups.includes(from) &&
+      changesTo(about, before, after).length > 0,
+  );
   const disk = rule === rules.deleted ? diskStory(steps, maps.at(-1)![about]!) : undefined;
   return {
     subject: `shard ${about}`,
@@ -205,7 +213,9 @@ export function shardStory(
     notes(step) {
       if (step.kind === "lose" || step.kind === "duplicate") return [];
       if (groups.includes(step.node)) {
-        const changes = changesTo(about, step.before, step.after).slice(0, 2);
+        const changes = changesTo(about, step.before, step.after)
+          .slice(0, 2)
+          .map((note) => ({ ...note, isKey: rule === rules.answer && step === lastHandover }));
         return [...changes, ...groupNotes(step), ...[disk?.notes.get(step) ?? []].flat()];
       }
       if (step.node !== "controller" || step.kind !== "timer") return [];

@@ -9,6 +9,7 @@ import { id, root, solutionText } from "./stores";
 
 type Change = readonly [from: string, to: string];
 
+const shards = "27-shards-that-move/shards";
 const ignoreOld = "if (message.term < state.term) return;";
 const mutant = (name: string): string => readMutant(root, id, name).source;
 const changed = (source: string, ...changes: readonly Change[]): string =>
@@ -82,11 +83,16 @@ test.each([
   ["deletion-not-saved", /saves nothing, so its disk keeps the copy/, /Which line saves that deletion/],
   ["never-deletes", /its last save has \d+ characters, most of them in \S*slots\.s1/, /no longer needed/],
 ])("the report on the shards' %s is about the disk", { tags: "release" }, async (name, note, hint) => {
-  const shards = "27-shards-that-move/shards";
   const { source, caughtBy } = readMutant(root, shards, name);
   const failure = await failureOf(shards, source, caughtBy);
   expect(JSON.stringify(failure.evidence!.storyboard!.frames)).toMatch(note);
   expect(failure.hint).toMatch(hint);
+});
+
+test("a late acknowledgement that deletes a shard is shown", { tags: "release" }, async () => {
+  const { source, caughtBy } = readMutant(root, shards, "late-ack-deletes-next-copy");
+  const { frames } = (await failureOf(shards, source, caughtBy)).evidence!.storyboard!;
+  expect(frames.find(({ rank }) => rank === 0)!.title).toMatch(/^A gets "taken" from B/);
 });
 
 test("a broadcast that misses only the score for characters gets a hint about size", { tags: "release" }, async () => {

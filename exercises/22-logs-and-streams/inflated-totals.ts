@@ -32,8 +32,8 @@
  *   one call takes effect at most once; a second call is a new request. A call can still take effect after you have
  *   given up on it, or after a crash.
  *
- * You may change anything in this file, and import `sequential` (see docs/sequential-code.md). Stage 1 tries a run
- * without faults and the incident; stage 2 tries the other faults.
+ * You may change anything in this file, and import `sequential` (see docs/sequential-code.md) and the chapter's
+ * helpers. Stage 1 tries a run without faults and the incident; stage 2 tries the other faults.
  *
  * Try it: `npx distlab check 22-logs-and-streams/inflated-totals`, or the Check button on the page.
  */

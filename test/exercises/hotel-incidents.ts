@@ -1,5 +1,6 @@
 /** The fixed runs of `09-sharding/one-room-two-keys`. They find a guest's slot by asking, so they suit any key. */
 import { crash, createRandom, linkFault } from "distlab";
+import type { LiveRun } from "distlab";
 import { allSlots, machines, services, slotsOf } from "./hotel-services";
 import type { Asked, Book, Move } from "./hotel-services";
 import { manyTries, sends } from "./repair-script";
@@ -48,14 +49,18 @@ const via = (server: string, ...requests: readonly Asked[]): Asked[] =>
     return copy;
   });
 
+/** Restarts both servers whenever the operator begins the job `restart`. */
+function restartOnRequest(run: LiveRun): void {
+  run.afterStep(({ effects }) => {
+    if (effects.some((effect) => effect.kind === "invoke" && Object(effect.operation).kind === "restart"))
+      for (const server of servers) run.inject(crash(server, { atMs: run.soonMs, restartAtMs: run.nowMs + 20 }));
+  });
+}
+
 /** Requests, whole moves and restarts, each after the one before. A story has only those that the failure needs. */
 const inOrder = (requests: readonly Asked[], visit: Partial<Visits[number]> = {}): Incident<Asked> => ({
   visits: [{ ...allAt("A", ...requests), name: "operator", patienceMs: Infinity, ...visit }],
-  faults: (run) =>
-    run.afterStep(({ effects }) => {
-      if (effects.some((effect) => effect.kind === "invoke" && Object(effect.operation).kind === "restart"))
-        for (const server of servers) run.inject(crash(server, { atMs: run.soonMs, restartAtMs: run.nowMs + 20 }));
-    }),
+  ...(requests.includes(restart) && { faults: restartOnRequest }),
 });
 
 export const incident = inOrder([ann, ...via("B", taken)]);
@@ -104,11 +109,9 @@ function busyDays(server: string, hotels: readonly string[], ...between: readonl
       return book(`guest ${day * rushSize + index + 1}`, 101 + index, 10 + day, 10 + day, hotel);
     });
   const requests = [measure, ...rush(0), measure, regroup, ...between, measure, ...rush(1), measure];
+  const days = inOrder([...requests, guests(10, hotels[0])], { to: server, atMs: 200 });
   // With a second client, no booking is left out of the story's run, so its counts are those of the task.
-  return {
-    ...inOrder([]),
-    visits: [...inOrder([...requests, guests(10, hotels[0])], { to: server, atMs: 200 }).visits, ...at(server, ann)],
-  };
+  return { ...days, visits: [...days.visits, ...at(server, ann)] };
 }
 
 /** Plays a move until the old owner has given the slot up. Returns the script for the rest of the move. */
@@ -213,7 +216,7 @@ const undecided = (server: string, other: string, request: Asked): Incident<Aske
   },
 });
 
-/** The machines have answered one list, but their replies are late. A guest then books, and a second list is asked for. */
+/** The machines' replies for one list are late. Meanwhile a guest books, and a second list is asked for. */
 const lateReplies = (server: string, other: string): Incident<Asked> => ({
   visits: [...at(server, list), ...at(other, ann), ...at(server, list)],
   *script(director) {
@@ -414,7 +417,7 @@ export const otherIncidents = {
     ...[free, taken, list].map((one) => duringMove("B", [one, one], "east", { tries: manyTries })),
   ],
   "a move takes very long": [
-    ...inTurns(0, "no owner", { tries: 100 }),
+    ...inTurns(0, "no owner", { tries: 1000 }),
     ...inTurns(1, "old directory", { tries: manyTries }),
   ],
   "a slot moves again and again": [chase("A", free, roundTrips), chase("B", list, roundTrips)],

@@ -110,6 +110,7 @@ export default repairExercise<Asked>({
     ],
   },
   hintFor,
+  imports: ["hash32", "emptyLeaseCache", "lookUpLeased", "fillLeased", "invalidateLeased"],
   services: () => ({ db, cache }),
   wave: (number) => [lookUps(2), [change(2 * number - 1), ...lookUps(1)], [change(2 * number), ...lookUps(1)]],
   audit: () => lookUps(1),

@@ -1,5 +1,6 @@
 /** Judges `08-replication/missing-samples` by the lists that clients get. */
 import { cutLinks } from "distlab";
+import type { Data } from "distlab";
 import { answeredEarly, callsOf, fieldOf } from "../repair-hints";
 import type { Moves } from "../repair-hints";
 import { failForGood, need, precedes, repairExercise, shown, store } from "../repairs";
@@ -31,10 +32,12 @@ const directory = store(
 
 const retire = (name: string, atMs: number) => [{ atMs, to: "directory", requests: [{ kind: "retire", name }] }];
 
-function hintFor(rule: string, moves: Moves): string | undefined {
+function hintFor(rule: string, moves: Moves, about?: Data): string | undefined {
   if (rule !== "no registered sample is missing") return undefined;
   const list = callsOf(moves, "list").findLast(({ isUnawaited }) => !isUnawaited);
   if (list === undefined) return "This list was answered without reading a store. Where does it come from?";
+  if ((list.result as Data[]).includes(about!))
+    return `${list.peer} had listed ${about}. Where does the answer come from?`;
   if (callsOf(moves, "retire").some((move) => fieldOf(move, "name") === list.peer))
     return `The list comes from ${list.peer}, which was out of service by then. What did ${list.node} know about that, and how old was its knowledge?`;
   return (
@@ -64,6 +67,16 @@ export default repairExercise<Asked>({
     retire: ({ name }: { name: string }) => `take ${name} out of service`,
   },
   hintFor,
+  imports: [
+    "emptyOrSet",
+    "addToOrSet",
+    "removeFromOrSet",
+    "mergeOrSets",
+    "orSetElements",
+    "incrementGCounter",
+    "mergeGCounters",
+    "gCounterValue",
+  ],
   services: () => ({ east: register, west: register, directory }),
   wave: (number) => [[{ kind: "register", sample: `S${number}` }, { kind: "list" }], [{ kind: "list" }]],
   audit: () => [{ kind: "list" }],

@@ -235,7 +235,6 @@ export default grading.exercise({
     grading.generated({
       name: "the client is told the truth, whichever replicas answer",
       points: 3,
-      hint: "How many different replicas have answered, and of how many? What can the client be sure of?",
       input(random): [call: Call] {
         const all = grading.plainNamesOr(random, names).slice(0, 1 + random.index(names.length));
         const twice = <Item>(list: readonly Item[]): Item[] =>

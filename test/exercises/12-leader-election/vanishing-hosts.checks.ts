@@ -1,5 +1,6 @@
 /** Judges `12-leader-election/vanishing-hosts` by the contents of the zone file. */
 import { pause, sequential } from "distlab";
+import type { Data } from "distlab";
 import { answeredAfterRefusal, answeredEarly, callsOf, fieldOf, leadingTo } from "../repair-hints";
 import type { Moves } from "../repair-hints";
 import { need, repairExercise, shown, store } from "../repairs";
@@ -57,7 +58,7 @@ const add = (host: string): Asked[] => [{ kind: "addHost", host }];
 
 const epochText = (epoch: number | undefined): string => (epoch === undefined ? "" : ` with epoch ${epoch}`);
 
-function hintFor(rule: string, moves: Moves): string | undefined {
+function hintFor(rule: string, moves: Moves, about?: Data): string | undefined {
   if (rule === "an answered host is in the file")
     return (
       answeredAfterRefusal(moves, "write") ??
@@ -70,6 +71,8 @@ function hintFor(rule: string, moves: Moves): string | undefined {
   const read = callsOf(leadingTo(moves, write), "read").at(-1);
   const epoch = fieldOf(write, "epoch");
   if (read?.result === null) return "The read was refused, and a write followed. Where does its list come from?";
+  if (Array.isArray(read?.result) && read.result.includes(about))
+    return `The read had returned ${about}. Where does the list of the write come from?`;
   if (epoch === undefined)
     return "The harmful write arrived after another one had changed the file. Can anything that a server checks, or any length of lease, rule that out? Which node could?";
   if (fieldOf(read, "epoch") === undefined)

@@ -54,13 +54,10 @@ function hintFor(rule: string, moves: Moves): string | undefined {
   if (rule === "a booked move has a van and a crew") {
     if (undoings.length === 0)
       return answeredEarly(moves, "reserve") ?? 'What had each supplier replied when the job was answered "booked"?';
-    return callsOf(
-      leadingTo(
-        moves,
-        undoings.findLast(({ changes }) => changes),
-      ),
-      "putIfAbsent",
-    ).length > 0
+    const undoing = undoings.findLast(({ changes }) => changes);
+    if (!moves.some(({ kind, result, task }) => kind === "answer" && result === "booked" && task !== undoing?.task))
+      return undefined;
+    return callsOf(leadingTo(moves, undoing), "putIfAbsent").length > 0
       ? "One run of your handler undid a job that another had booked. What had db told it, and what did it act on?"
       : "One run of your handler undid a job that another had booked. What did it know about the other's outcome, and could that still change?";
   }

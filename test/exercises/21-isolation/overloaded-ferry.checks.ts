@@ -52,8 +52,11 @@ const board = (wave: number, name: string, tonnes: number): Asked[] => [
   { kind: "board", sailing: `sailing-${wave}`, vehicle: `${name}-${wave}`, tonnes },
 ];
 
-function hintFor(rule: string, moves: Moves): string | undefined {
+function hintFor(rule: string, moves: Moves, about?: Data): string | undefined {
   if (rule === "no sailing is overloaded") {
+    const commits = callsOf(moves, "commit").filter(({ result }) => result === true);
+    const scans = callsOf(leadingTo(moves, commits.at(-1)), "scan").filter((move) => fieldOf(move, "table") === about);
+    if (Object.keys(Object(scans.at(-1)?.result)).length >= commits.length - 1 && scans.length > 0) return undefined;
     const tables = new Set(callsOf(moves, "put").map((move) => fieldOf(move, "table")));
     return tables.size > 1
       ? "The last two commits both succeeded. Compare what each of those transactions read and wrote: is there a row that both have written, after reading in the same transaction?"

@@ -114,6 +114,7 @@ export default repairExercise<Asked>({
     ],
   },
   hintFor,
+  imports: ["hash32", "windowSums"],
   services: () => ({ broker, db }),
   wave(_number, random) {
     // A stale total does harm only if the next reading is from the same turbine.

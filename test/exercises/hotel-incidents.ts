@@ -152,7 +152,7 @@ function triesOf(director: Director, server: string): ReturnType<Director["calls
 type Obstacle = "no owner" | "old directory" | "east" | "directory";
 
 interface Wait {
-  /** The obstacle lasts through this many tries and a year. Default: it lasts for only eight tries. */
+  /** The obstacle lasts through this many tries and a year. Default: it lasts for only ten tries. */
   readonly tries?: number;
   /** Whether the server restarts before the requests, and so has no list of owners. */
   readonly isCold?: boolean;
@@ -178,7 +178,7 @@ function duringMove(server: string, requests: readonly Asked[], obstacle: Obstac
       const [isTry, last] = [triesOf(director, server), requests.length];
       for (let client = 1; client < last; client++) yield* director.serve(client, director.calls(server), 2);
       if (wait.tries) yield* director.outlast(last, isTry, wait.tries);
-      else for (let tries = 0; tries < 8 * last && (yield* director.serve(last, isTry)); tries++);
+      else for (let tries = 0; tries < 10 * last && (yield* director.serve(last, isTry)); tries++);
       // The obstacle ends just after the server has begun a pause, so that all of the pause counts for the deadline.
       for (let call = 0; call < 12 && (yield* director.wait(50, director.calls(server))); call++);
     },
@@ -417,8 +417,8 @@ export const otherIncidents = {
     ...[free, taken, list].map((one) => duringMove("B", [one, one], "east", { tries: manyTries })),
   ],
   "a move takes very long": [
-    ...inTurns(0, "no owner", { tries: 1000 }),
     ...inTurns(1, "old directory", { tries: manyTries }),
+    ...inTurns(0, "no owner", { tries: 1000 }),
   ],
   "a slot moves again and again": [chase("A", free, roundTrips), chase("B", list, roundTrips)],
   "a server is lost": servers.map((to): Incident<Asked> => ({

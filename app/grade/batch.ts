@@ -26,7 +26,10 @@ import type { Course } from "./submissions/read";
 import { SharedLock } from "./shared-lock";
 
 /** `isLearner(name)` looks a name up in the roster; `exerciseOf` gives the exercise assigned to a file by hand. */
-export interface BatchOptions extends Pick<Course, "isLearner" | "isAssigned" | "hasSeveralOwners" | "exerciseOf"> {
+export interface BatchOptions extends Pick<
+  Course,
+  "isLearner" | "isAssigned" | "hasSeveralOwners" | "matchOf" | "exerciseOf"
+> {
   /** The course's folder. */
   readonly root: string;
   /** The submissions: files, folders, archives or notebooks, or folders that contain them. */
@@ -211,9 +214,15 @@ const checksPath = ({ root, checksOf }: BatchOptions, id: string): string =>
 
 /** The options for `readSubmissions`. @throws Error if a requested exercise has no checks */
 function courseOf(options: BatchOptions): Course {
-  const { root, exercises, oneLearner = false, isLearner, isAssigned, hasSeveralOwners, exerciseOf } = options;
+  const { root, exercises, oneLearner = false, isLearner, isAssigned, hasSeveralOwners, matchOf, exerciseOf } = options;
   const ids = exerciseIds(root);
-  const matchers = { isAssigned, hasSeveralOwners, ...(isLearner && { isLearner }), ...(exerciseOf && { exerciseOf }) };
+  const matchers = {
+    isAssigned,
+    hasSeveralOwners,
+    matchOf,
+    ...(isLearner && { isLearner }),
+    ...(exerciseOf && { exerciseOf }),
+  };
   if (exercises === undefined) return { root, ids, oneLearner, ...matchers };
   for (const id of exercises) {
     if (!existsSync(checksPath(options, id))) throw new Error(`there is no exercise "${id}" with checks`);

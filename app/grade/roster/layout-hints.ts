@@ -1,5 +1,5 @@
 /** Uses the class list to tell a class's folder or archive from a learner's. */
-import type { NameHints } from "../submissions/learners";
+import type { Course } from "../submissions/read";
 import { hasIdsOfSeveral } from "./ids-in-names";
 import type { Person } from "./people";
 import { WholeNames } from "./whole-name";
@@ -10,9 +10,9 @@ const termPattern = /(?:winter|spring|summer|sommer|fall|autumn|herbst)[ _-]?20\
 export function layoutHintsOf(
   people: readonly Person[],
   ids: readonly string[] = [],
-): Pick<NameHints, "isLearner" | "hasSeveralOwners"> {
-  const { ownersOf } = new WholeNames(people, { ids });
-  const matchOf = (name: string): readonly Person[] => {
+): Required<Pick<Course, "isLearner" | "hasSeveralOwners" | "matchOf">> {
+  const { ownersOf, identifiedIn } = new WholeNames(people, { ids });
+  const peopleOf = (name: string): readonly Person[] => {
     const owners = ownersOf(name);
     return owners.kind === "unclear" ? [] : owners.people;
   };
@@ -22,11 +22,18 @@ export function layoutHintsOf(
     termPattern.test(name) && ownersOf(name).kind !== "known" ? name.replace(termPattern, "") : name;
   return {
     isLearner: (name) => isLearner(withoutTerm(name)),
+    matchOf(name) {
+      const { kind, people: candidates } = ownersOf(name);
+      const identified = identifiedIn(name);
+      if (kind === "unknown" || kind === "unclear") return { people: identified, isCertain: identified.length === 1 };
+      const isCertain = kind === "known" || kind === "by id" || candidates.some((one) => identified.includes(one));
+      return { people: candidates, isCertain };
+    },
     hasSeveralOwners(names, folders = []) {
       if (hasIdsOfSeveral(people, names)) return true;
       // In a learner's repository, `alice.ts` and `bob.ts` are not the work of classmates.
-      if (folders.some((folder) => matchOf(withoutTerm(folder)).length > 0)) return false;
-      const owners = names.map(matchOf).filter(({ length }) => length > 0);
+      if (folders.some((folder) => peopleOf(withoutTerm(folder)).length > 0)) return false;
+      const owners = names.map(peopleOf).filter(({ length }) => length > 0);
       return owners.some((some) => owners.some((others) => some.some((person) => !others.includes(person))));
     },
   };

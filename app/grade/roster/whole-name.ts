@@ -75,6 +75,10 @@ export class WholeNames {
     return peopleIn([...this.#othersIn(mentions, owners), ...namesakesIn(mentions, owners)]);
   };
 
+  /** The people whose full name, id or login is a part of a name. */
+  readonly identifiedIn = (name: string): readonly Person[] =>
+    peopleIn(outermost(this.#fits.mentionsIn(name)).filter(({ kind }) => kind === "full name" || kind === "id"));
+
   #sharedWords(names: readonly string[]): readonly string[] {
     const ownersByWord = new Map<string, (Person | string)[]>();
     for (const name of names) {

@@ -1,4 +1,5 @@
 /** Detects whether a folder or archive holds one learner's submission or a class's, and splits it by learner. */
+import type { ClassEvidence, FolderLayout, SplitFolder } from "./class-evidence";
 import { isCourseCopy, joinPath, limits, listRecursively, skipReasons } from "./listing";
 import type { FolderEntry, Listing, FolderSource } from "./listing";
 import { exerciseOf, fileKind, stemOf } from "./names";
@@ -21,12 +22,16 @@ export interface Learner {
   readonly isLate?: boolean;
   /** The members, if the platform marks it as a group submission. */
   readonly group?: readonly string[];
+  /** The entries' names, if they fit several learners but do not show that this is a class. */
+  readonly namedEntries?: readonly string[];
 }
 
 export interface Learners {
   readonly learners: readonly Learner[];
   /** Remarks about files that belong to no learner. */
   readonly remarks: readonly string[];
+  /** The folders that were split by their entries' names, and that the teacher should check. */
+  readonly splits?: readonly SplitFolder[];
 }
 
 /** A top-level entry of a folder or archive. */
@@ -57,6 +62,8 @@ export interface NameHints {
   readonly isAssigned?: ((name: string) => boolean) | undefined;
   /** Whether these names, found inside these folders, belong to different learners on the roster. */
   readonly hasSeveralOwners?: ((names: readonly string[], folders?: readonly string[]) => boolean) | undefined;
+  /** What shows that these entries of a folder are separate submissions. Omitted without a roster. */
+  readonly evidenceOf?: ((entries: readonly Learner[], layout: FolderLayout) => Promise<ClassEvidence>) | undefined;
 }
 
 export const hasKnownOwners = (name: string, hints: NameHints): boolean =>
@@ -80,26 +87,36 @@ export const guessLayout = (name: string): LayoutGuess =>
     ? "nested"
     : "learner";
 
-/** The learners in a folder or archive. A single learner is named `name`. */
+/**
+ * The learners in a folder or archive. A single learner is named `name`.
+ * @param isTeachers whether the teacher named it on the command line, so that guessed names are enough to split it
+ */
 export async function learnersIn(
   source: FolderSource,
   name: string,
   outerHints: NameHints,
-  guess: LayoutGuess,
+  outerGuess: LayoutGuess,
+  isTeachers = false,
 ): Promise<Learners> {
   const hints = hintsWithin(name, outerHints);
+  const isWholeClass = isTeachers && outerGuess === "class";
+  const guess = !isWholeClass && hints.isAssigned?.(name) === true ? "learner" : outerGuess;
   const items = await source("");
   if (isCourseCopy(items))
     return { learners: [{ name, listing: await listRecursively(source), remarks: [] }], remarks: [] };
   const children = await Promise.all(items.map((item) => childOf(item, source)));
-  const learnersInChild = (child: Child, childGuess: LayoutGuess): Promise<Learners> =>
-    learnersIn((folder) => source(joinPath(child.name, folder)), child.name, hints, childGuess);
+  const learnersInChild = (child: Child, childGuess: LayoutGuess, isWrapped = false): Promise<Learners> =>
+    learnersIn((folder) => source(joinPath(child.name, folder)), child.name, hints, childGuess, isWrapped);
   const [onlyChild] = children;
   if (onlyChild?.isFolder && children.length === 1) {
     const sameNameGuess = isClassName(name) ? guess : "nested";
     const childGuess = onlyChild.name === name ? sameNameGuess : guessLayout(onlyChild.name);
-    const inner = await learnersInChild(onlyChild, guess === "learner" ? "learner" : childGuess);
-    if (inner.learners.length > 1) return inner;
+    const isWrapped = isTeachers && onlyChild.name === name;
+    const inner = await learnersInChild(onlyChild, guess === "learner" ? "learner" : childGuess, isWrapped);
+    // Kept whole, this would be the submission `name`, so that is the name for corrections.csv.
+    const renamed = (split: SplitFolder): SplitFolder =>
+      split.name === onlyChild.name && !isWholeClass ? { ...split, name } : split;
+    if (inner.learners.length > 1) return { ...inner, splits: (inner.splits ?? []).map(renamed) };
   }
   /**
    * Splits entries by learner, descending into subfolders that hold several learners, such as two groups' downloads.
@@ -110,7 +127,8 @@ export async function learnersIn(
         const childGuess = guessSubfolderLayout(child, hints);
         const childLearners = childGuess === undefined ? undefined : await learnersInChild(child, childGuess);
         // A platform's download names its learners, even if there is only one.
-        return childGuess === "learner" || (childLearners?.learners.length ?? 0) > 1 ? childLearners : undefined;
+        const [first, second] = childLearners?.learners ?? [];
+        return childGuess === "learner" || (second ?? first?.namedEntries) !== undefined ? childLearners : undefined;
       }),
     );
     const topLevel = learnerPerEntry(
@@ -121,18 +139,32 @@ export async function learnersIn(
     return {
       learners: [...topLevel.learners, ...others.flatMap(({ learners }) => learners)],
       remarks: [...topLevel.remarks, ...others.flatMap(({ remarks }) => remarks)],
+      splits: others.flatMap(({ splits = [] }) => splits),
     };
   };
   const platformEntries = await groupPlatformEntries(children, hints);
   const isExport = guess !== "learner" || isPlatformDownload(children.map((child) => child.name));
   if (isExport && platformEntries.learners.length > 0) {
     const others = await splitClass(platformEntries.others);
-    return { learners: mergeByName([...platformEntries.learners, ...others.learners]), remarks: others.remarks };
+    return { ...others, learners: mergeByName([...platformEntries.learners, ...others.learners]) };
   }
-  if (!isClass(children, hints, guess) && !isClassByOwners(children, hints)) {
-    return { learners: [{ name, listing: combineListings(children), remarks: [] }], remarks: [] };
-  }
-  return await splitClass(children);
+  const whole: Learner = { name, listing: combineListings(children), remarks: [] };
+  if (!isClass(children, hints, guess) && !isClassByOwners(children, hints)) return { learners: [whole], remarks: [] };
+  const split = await splitClass(children);
+  const hasDownload = split.learners.some(({ handedIn }) => handedIn !== undefined);
+  if (hints.evidenceOf === undefined || isWholeClass || isClassName(name) || hasDownload) return split;
+
+  const entries = split.learners.flatMap((learner) => learner.namedEntries ?? learner.name);
+  const withWarning = { ...split, splits: [{ name, entries }, ...(split.splits ?? [])] };
+  const hasOwnWork = hasTopLevelWork(children, hints.ids);
+  const hasClassEntries = guess !== "learner" && isClass(children, hints, "nested");
+  const isClassLayout = hasClassEntries && guessLayout(name) === "nested";
+  const evidence = await hints.evidenceOf(split.learners, { hasOwnWork, isClassLayout });
+  if (isTeachers) return evidence === "same exercise" || evidence === "none" ? split : withWarning;
+  if (evidence === "same exercise" || evidence === "certain names") return withWarning;
+  // Without names from the roster, the layout decides: `homework/` with several archives is a class.
+  if (evidence === "none" && hasClassEntries) return split;
+  return { learners: [evidence === "none" ? whole : { ...whole, namedEntries: entries }], remarks: [] };
 }
 
 /**
@@ -197,6 +229,13 @@ function isNamedForExercise({ name, isFolder, listing }: Child, ids: readonly st
   return !fileMatches.some(({ id, isCertain }) => isCertain && id !== match.id);
 }
 
+/** Whether a folder has answers, or the course's folders for them, directly in it. */
+function hasTopLevelWork(children: readonly Child[], ids: readonly string[]): boolean {
+  const isCourseFolder = (name: string): boolean =>
+    /^(exercises|notebooks)$/.test(name) || ids.some((id) => id.startsWith(`${name.toLowerCase()}/`));
+  return children.some((child) => isNamedForExercise(child, ids) || (child.isFolder && isCourseFolder(child.name)));
+}
+
 /** Whether a folder's entries are separate learners' submissions, rather than the parts of one submission. */
 function isClass(children: readonly Child[], { ids, isLearner: isOnRoster }: NameHints, guess: LayoutGuess): boolean {
   if (guess === "learner") return false;
@@ -214,12 +253,7 @@ function isClass(children: readonly Child[], { ids, isLearner: isOnRoster }: Nam
     return archives.length >= 2 || ids.some((id) => answers.filter((answeredIds) => answeredIds.has(id)).length >= 2);
   }
   const minLearners = guess === "class" ? 1 : 2;
-  const hasTopLevelWork = children.some(
-    (child) =>
-      isAnswer(child) ||
-      (child.isFolder && (/^(exercises|notebooks)$/.test(child.name) || chapters.has(child.name.toLowerCase()))),
-  );
-  if (!hasTopLevelWork) return learnerEntries.length >= minLearners;
+  if (!hasTopLevelWork(children, ids)) return learnerEntries.length >= minLearners;
   // An answer file beside several folders is a stray file in a class. Beside one folder, all is one learner's work.
   const submissionCount = answers.filter((answeredIds) => answeredIds.size > 0).length + archives.length;
   return folders.length + archives.length >= 2 && submissionCount >= minLearners;

@@ -9,6 +9,7 @@ import { abbreviateList, answeredAmong, submissionOf } from "./answers";
 import type { Submission } from "./answers";
 import { archiveSource } from "./archive";
 import type { Candidate, ProgramCache } from "./choose";
+import { evidenceOf, keptWholeWarning, splitWarning, type NameMatch, type SplitFolder } from "./class-evidence";
 import { readRequiredExports } from "./match-by-exports";
 import { gatherFiles } from "./gather";
 import type { GatheredFiles, GatherContext } from "./gather";
@@ -39,45 +40,58 @@ export interface Course extends Pick<NameHints, "isAssigned" | "hasSeveralOwners
   readonly oneLearner?: boolean;
   /** Tests a name against the roster (class list). Default: there is no roster. */
   readonly isLearner?: (name: string) => boolean;
+  /** Finds a name on the roster. */
+  readonly matchOf?: ((name: string) => NameMatch) | undefined;
   /** The exercise that corrections.csv assigns to a learner's file. */
   readonly exerciseOf?: (learner: string, path: string) => string | undefined;
 }
 
 /** Reads all submissions. An unreadable file is listed in its learner's `problems`. */
 export async function readSubmissions(paths: readonly string[], course: Course): Promise<ClassSubmissions> {
-  const { root, isLearner = () => false, exerciseOf = () => undefined } = course;
+  const { root, isLearner = () => false, matchOf, exerciseOf = () => undefined } = course;
   const optional = optionalAmong(root, course.ids);
   // An optional exercise that the teacher has not named is known only so that its files can be reported.
   // It never competes with another exercise for a file's name or functions.
   const isLeftOut = (id: string): boolean => optional.has(id) && course.exercises?.includes(id) !== true;
   const usualIds = course.ids.filter((id) => !isLeftOut(id));
   const ids = course.ids.filter((id) => !isLeftOut(id) || usualIds.every((other) => basename(other) !== basename(id)));
+  const programCache: ProgramCache = new Map();
   const context: GatherContext = {
     root,
     ids,
     isLearner,
     isAssigned: course.isAssigned,
     hasSeveralOwners: course.hasSeveralOwners,
+    evidenceOf:
+      matchOf &&
+      ((entries, layout) =>
+        evidenceOf(entries, layout, { matchOf, exercises: course.exercises, context, programCache })),
     exerciseOf,
     requiredExports: readRequiredExports(root, usualIds),
     junkCounts: new Map(),
   };
-  const { learners, remarks } =
-    course.oneLearner === true ? await oneLearnerAt(paths, context) : await learnersAt(paths, context);
-  const classRemarks = [...remarks];
+  const {
+    learners,
+    remarks,
+    splits = [],
+  } = course.oneLearner === true ? await oneLearnerAt(paths, context) : await learnersAt(paths, context);
+  const classRemarks = [...splits.map(splitWarning), ...remarks];
   const learnerFiles: GatheredFiles[] = [];
   // Sequential, so that the whole class's files need not fit into memory.
   for (const learner of learners) {
     const guess = learners.length === 1 ? guessLayout(learner.name) : "learner";
     const isClass = isClassName(learner.name) && !hasKnownOwners(learner.name, context);
-    const contents =
+    const isTeachers = learners.length === 1 && paths.some((path) => basename(path) === learner.listing.files[0]?.path);
+    const contents: Learners =
       course.oneLearner === true
         ? { learners: [learner], remarks: [] }
-        : await expandSoleArchive(learner, context, isClass ? "class" : guess);
-    classRemarks.push(...contents.remarks);
-    for (const entry of contents.learners) learnerFiles.push(await gatherFiles(entry, context));
+        : await expandSoleArchive(learner, context, isClass ? "class" : guess, isTeachers);
+    classRemarks.push(...(contents.splits ?? []).map(splitWarning), ...contents.remarks);
+    for (const { namedEntries: entries, ...entry } of contents.learners) {
+      if (entries !== undefined) classRemarks.push(keptWholeWarning({ name: entry.name, entries }));
+      learnerFiles.push(await gatherFiles(entry, context));
+    }
   }
-  const programCache: ProgramCache = new Map();
   const usualFiles = learnerFiles.map((files) => ({
     ...files,
     possible: files.possible.filter(({ id }) => !isLeftOut(id)),
@@ -115,6 +129,7 @@ async function learnersAt(paths: readonly string[], context: GatherContext): Pro
   const { junkCounts } = context;
   const learners: Learner[] = [];
   const remarks: string[] = [];
+  const splits: SplitFolder[] = [];
   const files: FolderEntry[] = [];
   for (const path of paths) {
     const name = basename(path) || "submission";
@@ -124,20 +139,26 @@ async function learnersAt(paths: readonly string[], context: GatherContext): Pro
     }
     const source = withoutJunk(folderSource(path), junkCounts);
     // A sole folder is probably a whole class; one of several is "perhaps" a class, or else one learner's.
-    const contents = await learnersIn(source, name, context, paths.length === 1 ? "class" : "perhaps").catch(
-      (error: unknown) => ({
+    const contents = await learnersIn(source, name, context, paths.length === 1 ? "class" : "perhaps", true).catch(
+      (error: unknown): Learners => ({
         learners: [unreadableSubmission(name, "", error)],
         remarks: [],
       }),
     );
     learners.push(...contents.learners);
     remarks.push(...contents.remarks);
+    splits.push(...(contents.splits ?? []));
   }
-  return { learners: [...learners, ...(await learnersOfFiles(files, context))], remarks };
+  return { learners: [...learners, ...(await learnersOfFiles(files, context))], remarks, splits };
 }
 
 /** Replaces a submission that is a single archive with its contents. */
-async function expandSoleArchive(learner: Learner, context: GatherContext, guess: LayoutGuess): Promise<Learners> {
+async function expandSoleArchive(
+  learner: Learner,
+  context: GatherContext,
+  guess: LayoutGuess,
+  isTeachers: boolean,
+): Promise<Learners> {
   const { name, listing, remarks, handedIn, ...otherMetadata } = learner;
   const [onlyFile] = listing.files;
   const isArchive = onlyFile !== undefined && fileKind(onlyFile.path) === "archive";
@@ -145,7 +166,7 @@ async function expandSoleArchive(learner: Learner, context: GatherContext, guess
   try {
     const { bytes, modified } = await onlyFile.open(limits.archiveBytes);
     const source = withoutJunk(await archiveSource(bytes), context.junkCounts);
-    const contents = await learnersIn(source, name, context, guess);
+    const contents = await learnersIn(source, name, context, guess, isTeachers);
     // Without a submission time from the platform, the timestamps inside the learner's archive are used.
     // `handedIn` is that submission time (null if the platform gives none); `downloaded` is the time of the download.
     const time = typeof handedIn === "number" ? { handedIn } : handedIn === null ? { downloaded: modified } : {};

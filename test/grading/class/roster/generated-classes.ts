@@ -96,6 +96,49 @@ export function classes(overlaps: boolean) {
   return fc.noBias(generated).filter(({ name, others, isReadable }) => isReadable && !others.includes(name));
 }
 
+export const sharedExercises = [
+  "01-why-distribute/availability",
+  "07-clocks/vector-clock",
+  "05-two-generals/find-disagreement",
+];
+
+/**
+ * A folder inside the teacher's, with one answer of each of two or three learners: a team that has divided its work,
+ * or a part of the class, whose members answer the same exercise or different ones.
+ */
+export function innerFolders() {
+  const guesses: typeof signatures = [({ first }) => first, ({ last }) => last];
+  const certain = signatures.filter((_, index) => [0, 1, 3, 7, 9].includes(index));
+  const choices = fc.record({
+    kind: fc.constantFrom("team", "class with different exercises", "class with one exercise"),
+    members: fc.shuffledSubarray([0, 1, 2, 3, 4], { minLength: 2, maxLength: 3 }),
+    sign: fc.oneof(fc.constantFrom(...guesses), fc.constantFrom(...certain)),
+    style: fc.constantFrom(2, 3, 5),
+    layout: fc.constantFrom("NAME/TASK.ts", "TASK_NAME.ts", "NAME.ts", "NAME/exercises/ID.ts"),
+  });
+  return fc.noBias(choices).map(({ kind, members, sign, style, layout }) => {
+    const all = firstNames.map((first, index) => learnerOf(first, lastNames[index]!, style, index));
+    const rows = all.map(({ first, last, login, number }) => `${first} ${last},${number},${login}@example.org`);
+    const sharesExercise = kind === "class with one exercise";
+    const files = members.map((member, index) => {
+      const learner = all[member]!;
+      const id = sharedExercises[sharesExercise ? 0 : index]!;
+      const path = layout.replace("ID", id).replace("TASK", id.split("/")[1]!).replace("NAME", sign(learner));
+      return { path, id, author: `${learner.first} ${learner.last}` };
+    });
+    const isTeam = kind === "team";
+    const csv = ["name,student id,email", ...rows].join("\n");
+    return {
+      csv,
+      folder: isTeam ? "Team 3" : "Monday",
+      files,
+      isTeam,
+      isCertain: certain.includes(sign),
+      sharesExercise,
+    };
+  });
+}
+
 export interface Outcome {
   /** The names of the learners who get the submission's mark. */
   readonly owners: readonly string[];

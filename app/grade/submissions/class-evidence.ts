@@ -1,0 +1,106 @@
+/**
+ * Tells a class from a team when a folder's entries are named for several learners. Names alone do not settle that: a
+ * team that divides its work also writes `availability_ada.ts` and `vector-clock_horst.ts`.
+ */
+import { abbreviateList } from "./answers";
+import { chooseAnswer, type ProgramCache } from "./choose";
+import { gatherFiles, type GatherContext } from "./gather";
+import type { Learner } from "./learners";
+
+/** The learners on the roster whom a name fits. It is certain if it has their full name, id or login. */
+export interface NameMatch {
+  readonly people: readonly object[];
+  readonly isCertain: boolean;
+}
+
+/**
+ * What shows that a folder's entries are separate submissions:
+ * - `same exercise`: two owners answer the same exercise.
+ * - `certain names`: two entries have the full name, id or login of different owners.
+ * - `guessed names`: the entries fit different owners, and nothing more.
+ * - `none`: they do not even do that.
+ */
+export type ClassEvidence = "same exercise" | "certain names" | "guessed names" | "none";
+
+export interface FolderLayout {
+  /** The folder has answers beside these entries, so `alice.ts` and `bob.ts` may be helper programs. */
+  readonly hasOwnWork: boolean;
+  /** Its name and layout are those of a class, so an entry that fits nobody on the roster is a stranger's. */
+  readonly isClassLayout: boolean;
+}
+
+interface EvidenceSources {
+  readonly matchOf: (name: string) => NameMatch;
+  /** The exercises that the teacher has named. */
+  readonly exercises: readonly string[] | undefined;
+  readonly context: GatherContext;
+  readonly programCache: ProgramCache;
+}
+
+interface Entry extends NameMatch {
+  readonly ids: readonly string[];
+}
+
+function hasTwoOwners(entries: readonly NameMatch[]): boolean {
+  const owners = entries.map(({ people }) => people).filter(({ length }) => length > 0);
+  return owners.some((some) => owners.some((others) => some.some((person) => !others.includes(person))));
+}
+
+/** The exercises that an entry answers, without unchanged stubs, and whether it is one program of unknown purpose. */
+async function answersIn(
+  learner: Learner,
+  { exercises, context, programCache }: EvidenceSources,
+): Promise<{ readonly ids: readonly string[]; readonly isSoleProgram: boolean }> {
+  // These files are read again for grading, and their junk is counted then.
+  const { possible, unnamed } = await gatherFiles(learner, { ...context, junkCounts: new Map() });
+  const ids = new Set<string>();
+  for (const file of possible) {
+    const isFarFetched = (file.matchingIds?.length ?? 0) > 1 && exercises?.includes(file.id) === false;
+    if (isFarFetched || ids.has(file.id)) continue;
+    if (!(await chooseAnswer([file], context.root, programCache)).isStub) ids.add(file.id);
+  }
+  return { ids: [...ids], isSoleProgram: possible.length === 0 && unnamed.length === 1 };
+}
+
+/** @param learners the submissions into which the folder would be split */
+export async function evidenceOf(
+  learners: readonly Learner[],
+  { hasOwnWork, isClassLayout }: FolderLayout,
+  sources: EvidenceSources,
+): Promise<ClassEvidence> {
+  const { matchOf, exercises = [] } = sources;
+  const matches = learners.map(({ name, namedEntries }): NameMatch => {
+    if (namedEntries === undefined) return matchOf(name);
+    return { people: [...new Set(namedEntries.flatMap((entry) => matchOf(entry).people))], isCertain: false };
+  });
+  if (!hasTwoOwners(matches) && learners.every(({ namedEntries }) => namedEntries === undefined)) return "none";
+  const entries: Entry[] = [];
+  for (const [index, learner] of learners.entries()) {
+    const { ids, isSoleProgram } = await answersIn(learner, sources);
+    // If a single exercise is graded, a sole program of any name is its answer.
+    const isAnswer = isSoleProgram && exercises.length === 1 && !hasOwnWork;
+    const match = matches[index]!;
+    const people = isClassLayout && match.people.length === 0 ? [learner] : match.people;
+    const entry = { ...match, people, ids: isAnswer ? exercises : ids };
+    const isRival = (other: Entry): boolean =>
+      other.ids.some((id) => entry.ids.includes(id)) && hasTwoOwners([entry, other]);
+    if (entries.some(isRival)) return "same exercise";
+    entries.push(entry);
+  }
+  const certain = entries.filter(({ isCertain, ids }) => isCertain && (ids.length > 0 || !hasOwnWork));
+  return hasTwoOwners(certain) ? "certain names" : "guessed names";
+}
+
+/** A folder or archive that was split because its entries are named for learners. */
+export interface SplitFolder {
+  readonly name: string;
+  readonly entries: readonly string[];
+}
+
+export const splitWarning = ({ name, entries }: SplitFolder): string =>
+  `${name} was split by the names in it: ${abbreviateList(entries)}. If it is one submission, add a row to ` +
+  `corrections.csv with "${name}" under found, and its authors under is, with + between them`;
+
+export const keptWholeWarning = ({ name, entries }: SplitFolder): string =>
+  `${name} counts as one submission, although the names in it fit several learners: ${abbreviateList(entries)}. ` +
+  "Write its authors behind it in corrections.csv, with + between them. If it holds separate submissions, move them out of it";

@@ -1,0 +1,101 @@
+/** A team's folder stays whole, and a class's inner folder is split. All learners are invented. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import * as fc from "fast-check";
+import { expect, test } from "vitest";
+import { layoutHintsOf } from "../../../../app/grade/roster/layout-hints";
+import { readRoster } from "../../../../app/grade/roster/people";
+import { readSubmissions } from "../../../../app/grade/submissions/read";
+import { handedIn, root, zipOf, type Files } from "../submissions/class";
+import { innerFolders, sharedExercises as ids } from "./generated-classes";
+
+const [first, second] = ids as [string, string];
+const answer = (id: string): string => readFileSync(join(root, `solutions/${id}.ts`), "utf8");
+const stub = (id: string): string => readFileSync(join(root, `test/exercises/${id}.ts`), "utf8");
+const classList = "name,login\nAda Lovelace,al1\nHorst Meier,hm2\nEva Horn,eh3\nAlice Roth,alice\nBob Beck,bob";
+
+async function read(files: Files, { csv = classList, assigned = "", exercises = ids, paths = [""] } = {}) {
+  const hints = layoutHintsOf(readRoster(Buffer.from(csv)).people, exercises);
+  const folder = handedIn({ "Eva Horn/availability.ts": answer(first), ...files });
+  const course = { root, ids, exercises, ...hints, isAssigned: (name: string) => name === assigned };
+  const { submissions, remarks } = await readSubmissions(
+    paths.map((path) => join(folder, path)),
+    course,
+  );
+  const others = submissions.filter(({ learner }) => learner !== "Eva Horn");
+  return {
+    answerCounts: Object.fromEntries(others.map(({ learner, answers }) => [learner, answers.length])),
+    warnings: remarks.filter((remark) => remark.includes("corrections.csv")),
+  };
+}
+
+const divided = (one: string, other: string) => ({ [one]: answer(first), [other]: answer(second) });
+const within = (folder: string, files: Record<string, string>) =>
+  Object.fromEntries(Object.entries(files).map(([path, text]) => [`${folder}/${path}`, text]));
+const byFirstNames = divided("availability_ada.ts", "vector-clock_horst.ts");
+const byFullNames = divided("Ada Lovelace/availability.ts", "Horst Meier/vector-clock.ts");
+
+test.each<[string, Files]>([
+  ["files", within("Team 3", byFirstNames)],
+  ["folders", within("Team 3", divided("ada/availability.ts", "horst/vector-clock.ts"))],
+  ["one full name", within("Team 3", divided("Ada Lovelace/availability.ts", "horst/vector-clock.ts"))],
+  ["an archive", { "Team 3.zip": zipOf(within("work", byFirstNames)) }],
+  [
+    "folders with stubs",
+    within("Team 3", {
+      ...divided("ada/availability.ts", "horst/vector-clock.ts"),
+      "ada/vector-clock.ts": stub(second),
+      "horst/availability.ts": stub(first),
+    }),
+  ],
+])("a team that divides its work into %s is one submission, and the teacher is asked", async (_layout, files) => {
+  expect(await read(files)).toEqual({
+    answerCounts: { "Team 3": 2 },
+    warnings: [expect.stringMatching(/^Team 3 counts as one submission/)],
+  });
+});
+
+test.each([[ids], [[first]]])("programs that are named like classmates split nothing (%j)", async (exercises) => {
+  const helpers = { "alice.ts": "export const a = 1;", "bob.ts": "export const b = 1;" };
+  const files = within("xX_raft_Xx", { [`exercises/${first}.ts`]: answer(first), ...helpers });
+  expect((await read(files, { exercises })).answerCounts).toEqual({ xX_raft_Xx: 1 });
+});
+
+test.each<[string, Files]>([
+  ["full names", within("Team 3", byFullNames)],
+  ["logins", within("Team 3", divided("availability_al1.ts", "vector-clock_hm2.ts"))],
+  ["the same exercise", within("Team 3", { "ada.ts": answer(first), "horst.ts": answer(first) })],
+  ["full names in an archive", { "Team 3.zip": zipOf(within("work", byFullNames)) }],
+])("%s split a folder, with a warning whose advice keeps it whole", async (_evidence, files) => {
+  const { answerCounts, warnings } = await read(files);
+  expect(Object.values(answerCounts)).toEqual([1, 1]);
+  expect(warnings).toEqual([expect.stringMatching(/^Team 3 was split .* "Team 3" under found/)]);
+  const corrected = await read(files, { assigned: "Team 3" });
+  expect([Object.keys(corrected.answerCounts), corrected.warnings]).toEqual([["Team 3"], []]);
+});
+
+test("a folder of teams is split into its teams", async () => {
+  const others = divided("availability_eva.ts", "vector-clock_roth.ts");
+  const files = { ...within("homework/Team 3", byFirstNames), ...within("homework/Team 4", others) };
+  expect((await read(files)).answerCounts).toEqual({ "Team 3": 2, "Team 4": 2 });
+});
+
+test("guessed names split the teacher's own folder and archive", async () => {
+  const files = { ...within("Monday", byFirstNames), "Monday.zip": zipOf(byFirstNames) };
+  for (const paths of [["Monday"], ["Monday.zip"], ["Monday", "Eva Horn"]])
+    expect(Object.values((await read(files, { paths })).answerCounts)).toEqual([1, 1]);
+});
+
+test("generated teams and classes: no folder is divided, or left whole, without a warning", async () => {
+  const property = fc.asyncProperty(
+    innerFolders(),
+    async ({ csv, folder, files, isTeam, isCertain, sharesExercise }) => {
+      const texts = Object.fromEntries(files.map(({ path, id }) => [path, answer(id)]));
+      const { answerCounts, warnings } = await read(within(folder, texts), { csv });
+      const isWhole = folder in answerCounts;
+      expect(isWhole).toBe(!isCertain && !sharesExercise);
+      if (!isWhole || !isTeam) expect(warnings).toEqual([expect.stringContaining(folder)]);
+    },
+  );
+  await fc.assert(property, { seed: 1, numRuns: 30, endOnFailure: true });
+});

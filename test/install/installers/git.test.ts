@@ -3,16 +3,28 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { expectAllChapters } from "../packages/installed";
+import { expectCourseWorks } from "../packages/installed";
 import { expectProgramRuns, pack, repository, run, temporaryFolder } from "../packages/support";
+
+const url = `git+file://${repository}`;
+const [option] = /--allow-git=\w+/.exec(readFileSync(join(repository, "docs/installing.md"), "utf8"))!;
 
 test("the course from a git URL: npm builds it, and programs still find the library after another installation", () => {
   const folder = temporaryFolder();
-  const [option] = /--allow-git=\w+/.exec(readFileSync(join(repository, "docs/installing.md"), "utf8"))!;
-  run(folder, "npm", "install", option, `distlab@git+file://${repository}`);
-  expectAllChapters(run(folder, "npx", "distlab", "list", "--json"));
+  run(folder, "npm", "install", option, `distlab@${url}`);
+  expectCourseWorks(folder, "npx", "distlab");
   run(folder, "npm", "install", "is-number");
   expectProgramRuns(folder);
+});
+
+test("the course from a git URL, through npx", () => {
+  expectCourseWorks(temporaryFolder(), "npx", "--yes", option, `--allow-scripts=${url}`, url);
+});
+
+test("the course from a git URL, through yarn 1 that npx has started", () => {
+  const folder = temporaryFolder();
+  run(folder, "npx", "--yes", "yarn@1", "add", url);
+  expectCourseWorks(folder, "npx", "--yes", "yarn@1", "--silent", "distlab");
 });
 
 test("the library, packed in a fresh clone, is built", () => {

@@ -1,5 +1,5 @@
 /** What must work in an empty folder, whichever package manager has installed the course there. */
-import { readdirSync, readFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
 import {
@@ -82,9 +82,21 @@ export function installed(manager: Manager): () => Installed {
   return () => ({ manager, folder, tarball, course, fresh, distlab });
 }
 
-function expectRightAnswer({ distlab }: Installed): void {
+function expectRightAnswer({ distlab }: Pick<Installed, "distlab">): void {
   const { exercises } = JSON.parse(distlab("check", exercise, "--json")) as { exercises: Checked[] };
   expect(exercises).toMatchObject([{ score: 11 }]);
+}
+
+/** The course lists its chapters, runs one, and checks an answer. @param command what starts `distlab` in the folder */
+export function expectCourseWorks(folder: string, command: string, ...options: string[]): void {
+  const distlab = (...args: string[]): string => run(folder, command, ...options, ...args);
+  // Without this, the work of a folder that is not empty would go to the home folder.
+  mkdirSync(join(folder, ".distlab"), { recursive: true });
+  expectAllChapters(distlab("list", "--json"));
+  expect(JSON.parse(distlab("run", "01", "--json"))).toMatchObject([{ ok: true, failed: 0 }]);
+  mkdirSync(join(folder, "exercises", chapter), { recursive: true });
+  solve(folder, exercise);
+  expectRightAnswer({ distlab });
 }
 
 export function testCommands(there: () => Installed): void {

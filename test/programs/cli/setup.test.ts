@@ -154,3 +154,18 @@ test("a second command waits for the first installation", needs("a shell", proce
   expect(String(message)).toContain("waiting for another installation");
   expect(readFileSync(join(cwd, "calls"), "utf8")).toBe("ci\n");
 });
+
+test.each([
+  ["npx distlab in the clone", "exec", "npm/11", ".", false],
+  ["npx with a git URL", "exec", "npm/11", "..", true],
+  ["yarn that npx has started", "exec", "yarn/1.22", ".", true],
+  ["npm pack", "pack", "npm/11", ".", true],
+])("whether prepare builds for %s", (_case, command, agent, project, builds) => {
+  const cwd = mkdtempSync(join(tmpdir(), "distlab-prepare-"));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  cpSync(join(import.meta.dirname, "../../../app/bin/prepare.mjs"), join(cwd, "prepare.mjs"));
+  writeFileSync(join(cwd, "setup.mjs"), 'export const canBuild = () => true, setUp = () => console.log("built");');
+  const env = { npm_command: command, npm_config_user_agent: agent, npm_config_local_prefix: join(cwd, project) };
+  const { status, stdout } = spawnSync(process.execPath, ["prepare.mjs"], { cwd, env, encoding: "utf8" });
+  expect([status, stdout]).toEqual([0, builds ? "built\n" : ""]);
+});

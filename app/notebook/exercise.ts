@@ -17,7 +17,7 @@ export function exerciseOf(cell: Pick<Cell, "kind" | "source" | "metadata">): st
   return match[2]!;
 }
 
-const checkOnlyCellPattern = /^(?:import \{ check \} from ["']distlab["'];?\s*)?await check\([^()]*\);?$/;
+const checkOnlyCellPattern = /^(?:import \{ ?check ?\} from ["']distlab["'];?\s*)?await check\([^()]*\);?$/;
 
 /**
  * The label that replaces the code of a cell that only calls `check`. Null if the cell does more or has failed: such a

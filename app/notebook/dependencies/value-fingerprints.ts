@@ -67,7 +67,7 @@ interface WriteContext {
   readonly written: Set<string>;
 }
 
-const controlImportPattern = /^import \{ (?:slider|choice)\b.* from ["']distlab["']/;
+const controlImportPattern = /^import\s*\{\s*(?:slider|choice)\b[^}]*\}\s*from ["']distlab["']/;
 /** The name of a pseudo-variable that a cell sets when it runs. Cells that list it under `needs` read that variable. */
 const cellKey = (id: string): string => `cell ${id}`;
 

@@ -12,7 +12,8 @@ function costMarks({ run }: SceneVerdict, source: string): readonly LineMark[] {
   if (start < 0) return [];
   const indent = /^\s*/.exec(lines[start + 1] ?? "")![0];
   return Object.entries(costsOf(run.parts)).flatMap(([part, euros]) => {
-    const index = lines.slice(start, end).findIndex((line) => line.startsWith(`${indent}${part}:`));
+    const isField = (line: string): boolean => line.replaceAll(/["']/g, "").startsWith(`${indent}${part}:`);
+    const index = lines.slice(start, end).findIndex(isField);
     const hasProxy = part === "web" && run.machines.some(({ id }) => id === "proxy");
     const label = `€${amount(euros)}${hasProxy ? " with the proxy" : ""}`;
     return index < 0 ? [] : [{ line: start + index + 1, label, isFailure: false }];

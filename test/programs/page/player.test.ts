@@ -5,7 +5,7 @@ import { generateChangedCell } from "../../../app/page/player/generate-cell";
 import { interventionFor, menuTitleOf, menuLabelsOf } from "../../../app/page/player/context-menu-entries";
 import { foldRepetitions } from "../../../app/page/player/fold-repeated-rounds";
 import { fitModelToWidth } from "../../../app/page/player/fit";
-import { parseAnswerMoves } from "../../../app/page/player/moves-in-source";
+import { isSchedule, parseAnswerMoves, withMoves } from "../../../app/page/player/moves-in-source";
 import { labelBoxOf, hitTest } from "../../../app/page/player/hit-testing";
 import { overlaps } from "../../../lib/draw/space/labels";
 import { playerModel } from "../../../lib/draw/player";
@@ -161,4 +161,16 @@ test("the moves of an answer are read from its file, if they are plain data", ()
     parseAnswerMoves(file(`[\n  { kind: 'timer', node: "A", timer: "a: //" }, // A's timer: it fires\n]`)),
   ).toEqual([{ kind: "timer", node: "A", timer: "a: //" }]);
   expect(parseAnswerMoves(file('[fire("A")]'))).toBeNull();
+});
+
+test.each([
+  "export const schedule: Move[] = LIST\nconst other = [1];\n",
+  "export const schedule: readonly Move[] =\r\n\tLIST as const\r\n",
+  "// export const old: Move[] = [];\nexport const schedule: Array<Move> = LIST",
+  "export const schedule:Move[]=LIST;",
+])("a formatter's layout hides no list of moves: %j", (layout) => {
+  const text = layout.replace("LIST", `[\n\t{'kind': 'timer', node: \`A\`, timer: 'it\\'s "x",]'}, // ]\n]`);
+  expect(isSchedule(text)).toBe(true);
+  expect(parseAnswerMoves(text)).toEqual([{ kind: "timer", node: "A", timer: `it's "x",]` }]);
+  expect(withMoves(text, "moves: []")).toBe(layout.replace("LIST", "[]"));
 });

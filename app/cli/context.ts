@@ -41,13 +41,30 @@ export interface Context {
 export type CheckContext = Pick<Context, "root" | "learner" | "cwd" | "out" | "error">;
 
 /** Formats a path in the learner's folder so that it leads there from the working directory. */
-export const displayPath = ({ learner, cwd }: Context, path: string): string =>
+export const displayPath = ({ learner, cwd }: CheckContext, path: string): string =>
   learner === cwd ? path : join(learner, path);
 
 /** A path as one word of a command that is printed. */
 export const asArgument = (path: string): string => (/[\s&'();<>[\]|]/.test(path) ? `"${path}"` : path);
 
-export const courseFoldersOf = ({ root, learner }: CheckContext): CourseFolders => ({ course: root, learner });
+/** The warnings that each command has printed, by its standard error. */
+const printedWarnings = new WeakMap<Writer, Set<string>>();
+
+/** Prints a warning about a file in the learner's folder, unless this command has printed it before. */
+function warnOnce(context: CheckContext, message: string): void {
+  const { error } = context;
+  const printed = printedWarnings.get(error) ?? new Set();
+  if (printed.has(message)) return;
+  printedWarnings.set(error, printed.add(message));
+  const text = message.replaceAll(/(?<!reset )\.distlab\/\S*/g, (path) => displayPath(context, path));
+  error.line(`${error.style("yellow", "warning:")} ${text}`);
+}
+
+export const courseFoldersOf = (context: CheckContext): CourseFolders => ({
+  course: context.root,
+  learner: context.learner,
+  warn: (message) => warnOnce(context, message),
+});
 
 /** Makes a callback that warns of a failed save. The command still succeeds. */
 export const saveFailureReporter =

@@ -114,6 +114,8 @@ export interface CourseMap {
   readonly homepage?: string | null;
   readonly chapters: readonly Chapter[];
   readonly leftOff: LastReadPosition | null;
+  /** Names the notebooks and records that cannot be read, and says what follows. Omitted if there are none. */
+  readonly warnings?: readonly string[];
 }
 
 export interface Chapter {

@@ -14,6 +14,8 @@ export interface CourseFolders {
   readonly course: string;
   /** The absolute path of the learner's folder, which need not exist yet. */
   readonly learner: string;
+  /** Gets a message for the learner about a file in these folders that cannot be read, perhaps several times. */
+  readonly warn?: ((message: string) => void) | undefined;
 }
 
 export interface FolderSearchOptions {

@@ -1,5 +1,6 @@
 // The course's table of contents, read from its own files: chapters from notebooks/ (title from the first heading;
 // minutes, prerequisites, question and exercises from `metadata.distlab`), exercises also from the folders beside them.
+import { existsSync } from "node:fs";
 import { open, readdir, readFile, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { deeperSectionsOf } from "../notebook/going-deeper-sections";
@@ -20,6 +21,8 @@ import type { CourseFolders } from "./folders";
 import { questionsIn, withAnswersOf } from "./prediction-questions";
 import type { ChapterQuestion } from "./prediction-questions";
 import { inReadingOrder, meantAmong } from "./reading-order";
+import releasedMainTasks from "./released-main-tasks.json";
+import { missingChapterWarning, unreadableNotebookWarning } from "./unreadable-chapter";
 import type { Json, JsonObject } from "../notebook/json";
 import { isObject } from "../notebook/json";
 
@@ -195,6 +198,9 @@ async function isBuiltInShortAnswer(folder: string, id: string): Promise<boolean
   }
 }
 
+/** A teacher's own exercises need no chapter, but those of these chapters do. */
+const releasedChapters = new Set(Object.values(releasedMainTasks).flatMap((chapters) => Object.keys(chapters)));
+
 /** Reads the chapters and the learner's notebooks, and caches each until its file changes. */
 export class CourseReader {
   /** Parsed notebooks by path. */
@@ -213,20 +219,27 @@ export class CourseReader {
     this.folders = [join(learner, "notebooks"), join(course, "notebooks"), this.copiesPath];
   }
 
-  /** All chapters, or `only` these, in reading order. One that cannot be read is listed with its error message. */
-  async chapters(only?: readonly string[]): Promise<ChapterInfo[]> {
+  /**
+   * All chapters, or `only` these, in reading order. One that cannot be read is listed with its error message.
+   * @param warn gets a message about each such notebook, and each chapter that is missing beside its exercises
+   */
+  async chapters(only?: readonly string[], warn = this.roots.warn): Promise<ChapterInfo[]> {
     const namesByFolder = await Promise.all(this.folders.map((folder) => listBaseNames(folder, ".ipynb")));
     const ids = inReadingOrder([...new Set(namesByFolder.flat())]);
+    const warnings = this.missingChapters(namesByFolder.slice(0, -1).flat())
+      .filter((id) => only?.includes(id) !== false)
+      .map((id) => missingChapterWarning(`notebooks/${id}.ipynb`));
     const chapters = await Promise.all(
       ids.map(async (id) => {
         if (only?.includes(id) === false) return [];
         const folder = this.folders[namesByFolder.findIndex((folderIds) => folderIds.includes(id))]!;
-        if (this.scope !== "overview") return this.chapter(id, folder);
+        if (this.scope !== "overview") return this.chapter(id, folder, warnings);
         if (await isBuiltInShortAnswer(folder, id)) return [];
-        const chapter = await this.chapter(id, folder);
+        const chapter = await this.chapter(id, folder, warnings);
         return chapter.own || !isShortAnswer(id) ? chapter : [];
       }),
     );
+    for (const warning of warnings.toSorted()) warn?.(warning);
     return chapters.flat().map((chapter) => ({
       ...chapter,
       prerequisites: chapter.prerequisites.map(
@@ -235,9 +248,21 @@ export class CourseReader {
     }));
   }
 
+  /** A packed grader has no notebooks at all, and a handout leaves out a chapter together with its exercises. */
+  private missingChapters(present: readonly string[]): readonly string[] {
+    const hasExercises = (id: string): boolean => existsSync(join(this.roots.course, "test/exercises", id));
+    return present.length === 0 ? [] : [...releasedChapters].filter((id) => !present.includes(id) && hasExercises(id));
+  }
+
   /** Reads a chapter, and adds its exercises and the predictions answered in the learner's copy. */
-  private async chapter(id: string, folder: string): Promise<ChapterInfo> {
+  private async chapter(id: string, folder: string, warnings: string[]): Promise<ChapterInfo> {
     const [chapter, copy] = await Promise.all([this.read(id, folder), this.read(id, this.copiesPath)]);
+    if (chapter.fault !== null && folder !== this.copiesPath) {
+      const isCourses = !chapter.own && folder === join(this.roots.course, "notebooks");
+      warnings.push(unreadableNotebookWarning(chapter.path, chapter.fault, isCourses ? "chapter" : "own"));
+    }
+    if (copy.fault !== null && existsSync(join(this.copiesPath, `${id}.ipynb`)))
+      warnings.push(unreadableNotebookWarning(`${copiesFolder}/${id}.ipynb`, copy.fault, "copy"));
     return {
       ...chapter,
       exercises: await this.listExercises(chapter),

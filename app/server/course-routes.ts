@@ -50,10 +50,12 @@ export async function courseMap({
   reader,
   records,
 }: Pick<CourseServices, "answers" | "grader" | "places" | "reader" | "records">): Promise<CourseMap> {
-  const [infos, bestScores] = await Promise.all([reader.chapters(), grader?.bestScores() ?? {}]);
+  const warnings: string[] = [];
+  const readChapters = reader.chapters(undefined, (warning) => warnings.push(warning));
+  const [infos, bestScores] = await Promise.all([readChapters, grader?.bestScores() ?? {}]);
   const courseInfo = { title: courseTitle, homepage: homepageOf(places.course) };
   const chapters = infos.map(({ searchEntries: _searchEntries, ...info }) => info);
-  return courseMapWithProgress(courseInfo, chapters, { answers, records, scores: bestScores });
+  return courseMapWithProgress(courseInfo, chapters, { answers, records, scores: bestScores }, warnings);
 }
 
 function isId(value: unknown): value is string {

@@ -7,7 +7,8 @@ import { questionsIn } from "../course/prediction-questions";
 import releasedMainTasks from "../course/released-main-tasks.json";
 import releasedTasks from "../course/released-tasks.json";
 import { readNotebook } from "../notebook/notebook";
-import { isJsonFields, parseJsonFields, type JsonFields } from "./json-fields";
+import { isJsonFields, type JsonFields } from "./json-fields";
+import { readRecord } from "./read-record";
 import { attemptsPath, donePath, predictionsPath } from "./record-paths";
 import type { Store } from "./store";
 
@@ -48,10 +49,11 @@ export const doneRecordOf = (...records: readonly JsonFields[]): object => ({
   ...uniteEarnedTasks(...records),
 });
 
-const readFields = async (store: Store, path: string): Promise<JsonFields | null> =>
-  parseJsonFields((await store.read(path))?.text);
-
-export const hasCurrentRecord = async (store: Store): Promise<boolean> => isCurrent(await readFields(store, donePath));
+/** A damaged record is left as it is: its owner may repair it, and only it knows what was completed earlier. */
+export async function stateOfRecord(store: Store): Promise<"current" | "outdated" | "damaged"> {
+  const stored = await readRecord(store, donePath);
+  return stored === null ? "damaged" : isCurrent(stored ?? null) ? "current" : "outdated";
+}
 
 /** The predictions whose answers are written into a chapter's cells. */
 async function answeredInCells(store: Store, chapter: string): Promise<readonly string[]> {
@@ -70,10 +72,10 @@ async function answeredInCells(store: Store, chapter: string): Promise<readonly 
  * @param alsoAnswered predictions that the caller knows to be answered
  */
 export async function readEarnedTasks(store: Store, alsoAnswered: readonly string[] = []): Promise<EarnedTasks> {
-  const stored = await readFields(store, donePath);
+  const stored = (await readRecord(store, donePath)) ?? null;
   if (stored !== null && isCurrent(stored)) return uniteEarnedTasks(stored);
-  const attempts = await readFields(store, attemptsPath);
-  const predictions = await readFields(store, predictionsPath);
+  const attempts = await readRecord(store, attemptsPath);
+  const predictions = await readRecord(store, predictionsPath);
   const isPassed = (id: string): boolean => {
     const attempt = attempts?.[id];
     return isJsonFields(attempt) && Number(attempt["best"]) >= (Number(attempt["maxScore"]) || 1);
@@ -95,8 +97,6 @@ export async function readEarnedTasks(store: Store, alsoAnswered: readonly strin
 
 /** Brings the record up to date, unless it is damaged. Call it under the store's lock, before a result is written. */
 export async function markWork(store: Store): Promise<void> {
-  const text = (await store.read(donePath))?.text;
-  const stored = parseJsonFields(text);
-  if (isCurrent(stored) || (text !== undefined && stored === null)) return;
+  if ((await stateOfRecord(store)) !== "outdated") return;
   await store.write(donePath, `${JSON.stringify(doneRecordOf(await readEarnedTasks(store)), null, 2)}\n`);
 }

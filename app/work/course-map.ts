@@ -22,6 +22,7 @@ export async function courseMapWithProgress(
   course: Pick<CourseMap, "title" | "homepage">,
   chapterInfos: readonly ChapterMetadata[],
   { answers, records, scores }: ProgressSources,
+  notebookWarnings: readonly string[] = [],
 ): Promise<CourseMap> {
   const [progress, predictions] = await Promise.all([records.progress(), records.predictions()]);
   const exerciseWithProgress = async ({
@@ -37,5 +38,11 @@ export async function courseMapWithProgress(
     predictions: answerStatusOf(questions, predictions),
     progress: progress.chapters[info.id] ?? null,
   }));
-  return { ...course, chapters: await records.withEarnedTasks(await Promise.all(chapters)), leftOff: progress.leftOff };
+  const warnings = [...notebookWarnings, ...(await records.warnings())];
+  return {
+    ...course,
+    chapters: await records.withEarnedTasks(await Promise.all(chapters)),
+    leftOff: progress.leftOff,
+    ...(warnings.length > 0 && { warnings }),
+  };
 }

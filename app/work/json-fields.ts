@@ -7,7 +7,7 @@ export const isJsonFields = (value: unknown): value is JsonFields =>
 /** Parses a JSON object. Returns null for anything else, such as a damaged file. */
 export function parseJsonFields(text: string | undefined): JsonFields | null {
   try {
-    const value: unknown = JSON.parse(text ?? "");
+    const value: unknown = JSON.parse((text ?? "").replace(/^\ufeff/, ""));
     return isJsonFields(value) ? value : null;
   } catch {
     return null;

@@ -3,7 +3,8 @@
  * and the value stays in memory, so that the reader can go on working.
  */
 import { markWork } from "./completed-tasks";
-import { parseJsonFields, type JsonFields } from "./json-fields";
+import type { JsonFields } from "./json-fields";
+import { backUpRecord, readRecord } from "./read-record";
 import { attemptsPath, predictionsPath } from "./record-paths";
 import { errorCode, type Store } from "./store";
 
@@ -21,7 +22,7 @@ export class WorkRecord {
   ) {}
 
   async read(): Promise<JsonFields> {
-    return this.unsavedValue ?? parseJsonFields((await this.store.read(this.path))?.text) ?? {};
+    return this.unsavedValue ?? (await readRecord(this.store, this.path)) ?? {};
   }
 
   /**
@@ -30,14 +31,11 @@ export class WorkRecord {
    */
   change<Result>(update: (old: JsonFields) => { readonly next: object; readonly result: Result }): Promise<Result> {
     return this.store.withLock(async () => {
-      const text = (await this.store.read(this.path))?.text;
-      const current = this.unsavedValue ?? parseJsonFields(text);
-      const { next, result } = update(current ?? {});
+      const stored = await readRecord(this.store, this.path);
+      const { next, result } = update(this.unsavedValue ?? stored ?? {});
       try {
         if ([attemptsPath, predictionsPath].includes(this.path)) await markWork(this.store);
-        if (text !== undefined && parseJsonFields(text) === null) {
-          await this.store.copy(this.path, `${this.path}.unreadable-${Date.now()}`);
-        }
+        if (stored === null) await backUpRecord(this.store, this.path);
         await this.store.write(this.path, `${JSON.stringify(next, null, 2)}\n`);
         this.unsavedValue = null;
       } catch (error) {

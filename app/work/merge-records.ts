@@ -6,13 +6,13 @@ import type { ChapterProgress, Prediction, Progress } from "../course/api-types"
 import { exercisePath } from "./answers";
 import type { AttemptRecord } from "./attempts";
 import { doneRecordOf, readEarnedTasks } from "./completed-tasks";
-import { parseJsonFields, isJsonFields, type JsonFields } from "./json-fields";
+import { isJsonFields, type JsonFields } from "./json-fields";
 import { backUpText } from "./backups";
-import { attemptsIn, practicePath, withAttempts } from "./practice";
+import { attemptsIn, withAttempts } from "./practice";
 import { isPrediction, parseProgress } from "./progress";
 import { WorkRecord } from "./json-file";
-import { attemptsPath, donePath, predictionsPath } from "./record-paths";
-import { progressPath } from "./progress-records";
+import { readRecord } from "./read-record";
+import { attemptsPath, donePath, practicePath, predictionsPath, progressPath } from "./record-paths";
 import type { Store } from "./store";
 
 const newerOf = <Item>(left: Item, right: Item, timeOf: (item: Item) => string): Item =>
@@ -109,8 +109,7 @@ export interface MergedRecords {
 export async function mergeRecords(from: Store, to: Store, importedPaths: ReadonlySet<string>): Promise<MergedRecords> {
   const damagedPaths: string[] = [];
   const readTheirs = async (path: string): Promise<JsonFields> => {
-    const file = await from.read(path);
-    const fields = file === null ? {} : parseJsonFields(file.text);
+    const fields = await readRecord(from, path);
     if (fields === null) damagedPaths.push(path);
     return fields ?? {};
   };
@@ -135,6 +134,7 @@ export async function mergeRecords(from: Store, to: Store, importedPaths: Readon
   const attempts = await convertVersions(to, from, await readTheirs(attemptsPath));
   const isImported = (id: string): boolean => importedPaths.has(`exercises/${id}.ts`);
   await myRecord(attemptsPath).change((mine) => ({ next: mergeAttempts(mine, attempts, isImported), result: null }));
+  await readTheirs(donePath);
   const earned = await readEarnedTasks(from);
   await myRecord(donePath).change((mine) => ({ next: doneRecordOf(mine, earned), result: null }));
   const ranCount = Object.values(parseProgress(progress).chapters).reduce(

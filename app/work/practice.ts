@@ -3,8 +3,6 @@ import type { PracticeAttempt } from "../course/api-types";
 import { isJsonFields } from "./json-fields";
 import type { JsonFields } from "./json-fields";
 
-export const practicePath = ".distlab/practice.json";
-
 const maxAttemptLength = 10_000;
 
 /** The problem in `given` is checked only where it is used, so that one of a later release is kept. */

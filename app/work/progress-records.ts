@@ -8,15 +8,14 @@ import type {
   ProgressChange,
 } from "../course/api-types";
 import { newlyCompletedTasks, type ChapterTasks } from "../course/completion";
-import { doneRecordOf, hasCurrentRecord, readEarnedTasks } from "./completed-tasks";
-import { attemptsIn, practicePath, withAttempts } from "./practice";
 import { isShortAnswer } from "../course/notebook-ids";
+import { doneRecordOf, readEarnedTasks, stateOfRecord } from "./completed-tasks";
+import { attemptsIn, withAttempts } from "./practice";
 import { isPrediction, applyProgressChange, parseProgress } from "./progress";
 import { WorkRecord, type SaveErrorHandler } from "./json-file";
-import { donePath, predictionsPath } from "./record-paths";
+import { recordWarnings } from "./read-record";
+import { donePath, practicePath, predictionsPath, progressPath } from "./record-paths";
 import type { Store } from "./store";
-
-export const progressPath = ".distlab/progress.json";
 
 export class ProgressRecords {
   private readonly progressRecord: WorkRecord;
@@ -50,13 +49,19 @@ export class ProgressRecords {
       const tasks = isShortAnswer(chapter.id) ? null : newlyCompletedTasks(chapter);
       return tasks === null ? [] : [[chapter.id, [tasks]] as const];
     });
-    if (news.length > 0 || (Object.keys(earned).length > 0 && !(await hasCurrentRecord(this.store))))
+    const state = await stateOfRecord(this.store);
+    if (state !== "damaged" && (news.length > 0 || (Object.keys(earned).length > 0 && state === "outdated")))
       // Where nothing can be written, the next call finds the same again.
       await new WorkRecord(this.store, donePath, () => {}).change((old) => ({
         next: doneRecordOf(old, earned, Object.fromEntries(news)),
         result: null,
       }));
     return standings;
+  }
+
+  /** Names the records that cannot be read, and the backups of those that were replaced. */
+  warnings(): Promise<readonly string[]> {
+    return recordWarnings(this.store);
   }
 
   async progress(): Promise<Progress> {

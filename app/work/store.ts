@@ -13,6 +13,8 @@ export interface StoredFile {
 }
 
 export interface Store {
+  /** Gets a message for the learner about a record that cannot be read. It may get the same one several times. */
+  readonly warn?: ((message: string) => void) | undefined;
   read(path: string): Promise<StoredFile | null>;
   /**
    * Replaces a file atomically, and resolves when the new text is stored.
@@ -25,6 +27,8 @@ export interface Store {
   remove(path: string): Promise<void>;
   /** The paths of all files below a folder, sorted. */
   list(folder: string): Promise<readonly string[]>;
+  /** The names of the files and folders directly in a folder, sorted. */
+  namesIn(folder: string): Promise<readonly string[]>;
   /** Serializes read-modify-write operations. Not reentrant: a nested call deadlocks. */
   withLock<Result>(change: () => Promise<Result>): Promise<Result>;
   /** The version that a file with this text would have. */

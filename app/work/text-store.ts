@@ -36,6 +36,10 @@ export abstract class TextStore implements Store {
     return (await this.paths()).filter((path) => path.startsWith(folder === "" ? "" : `${folder}/`)).toSorted();
   }
 
+  async namesIn(folder: string): Promise<readonly string[]> {
+    return [...new Set((await this.list(folder)).map((path) => path.slice(folder.length + 1).split("/")[0]!))];
+  }
+
   withLock<Result>(change: () => Promise<Result>): Promise<Result> {
     const result = this.queueTail.then(change);
     this.queueTail = result.catch(() => undefined);

@@ -1,11 +1,14 @@
 /** What `distlab check` prints for one exercise, as text or as JSON. */
+import { relative } from "node:path";
 import { grading } from "distlab";
+import { answerOrStubPath } from "../../work/disk/answers";
 import { terminalStyles } from "../commands/exercise-arguments";
-import type { CheckContext } from "../context";
-import type { Flags } from "./flags";
+import { courseFoldersOf, type CheckContext } from "../context";
+import { overrideFileOf, type Flags } from "./flags";
 
 /** @param rows the height to which a failure is shortened */
-export function formatResult(result: grading.ExerciseResult, flags: Flags, { out }: CheckContext, rows = 40): string {
+export function formatResult(result: grading.ExerciseResult, flags: Flags, context: CheckContext, rows = 40): string {
+  const { out } = context;
   const full = flags.full === true;
   const emphasis = terminalStyles(out);
   if (flags.replay) return grading.explainCheck(result.checks[flags.replay.check - 1]!, { emphasis, full });
@@ -16,6 +19,7 @@ export function formatResult(result: grading.ExerciseResult, flags: Flags, { out
   const explanation = grading.explainResult(shown, {
     emphasis,
     full,
+    file: judgedFileOf(result.id, flags, context),
     // The suggested commands take the remaining rows.
     ...(!full && { diagram: false, maxLines: rows - (result.stages ? 5 : 4) }),
     ...(isOtherFile && { seeAll: "the same command with --full" }),
@@ -26,6 +30,13 @@ export function formatResult(result: grading.ExerciseResult, flags: Flags, { out
     ({ label, command }) => `  ${out.style("dim", label)} npx distlab ${command}`,
   );
   return lines.length === 0 ? explanation : `${explanation}\n\n${lines.join("\n")}`;
+}
+
+/** The course has other files of the same name, in which a learner may have written by mistake. */
+function judgedFileOf(id: string, flags: Flags, context: CheckContext): string {
+  const path = overrideFileOf(id, flags, context) ?? answerOrStubPath(courseFoldersOf(context), id);
+  const shortPath = relative(context.cwd, path);
+  return shortPath.startsWith("..") ? path : shortPath;
 }
 
 interface Suggestion {

@@ -1,6 +1,12 @@
 /** Which exercises `distlab check` judges, which it only lists, and which decide its exit code. */
 import { basename } from "node:path";
-import { exercisesOfChapters, isExerciseStarted, mainAmong, resolveExerciseIds } from "../commands/exercise-arguments";
+import {
+  exercisesOfChapters,
+  isExerciseStarted,
+  mainAmong,
+  resolveExerciseIds,
+  warnOfUnreadableChapters,
+} from "../commands/exercise-arguments";
 import type { Context } from "../context";
 import type { TypedFlags } from "./flags";
 
@@ -22,6 +28,7 @@ export async function selectExercises(
 ): Promise<Selection> {
   const deciding = await resolveExerciseIds(context, args, flags.solutions === true);
   const asNamed = { ids: deciding, judged: deciding, deciding };
+  if (flags.json) await warnOfUnreadableChapters(context, deciding);
   if (flags.json || flags.solutions || flags.file !== undefined) return asNamed;
   const isBare = args.length === 0;
   const implied = isBare

@@ -4,7 +4,7 @@ import { InvalidArgumentError, Option } from "commander";
 import { grading } from "distlab";
 import { answerOrStubPath } from "../../work/disk/answers";
 import { readIfPresent } from "../../work/disk/files";
-import { optionalAmong } from "../../course/chapter-headers";
+import { optionalAmong, readChapterHeader } from "../../course/chapter-headers";
 import { CourseReader } from "../../course/read-contents";
 import { inReadingOrder, meantAmong } from "../../course/reading-order";
 import { isUntouched } from "../../course/unedited-stubs";
@@ -57,6 +57,18 @@ export async function mainAmong(context: Context, ids: readonly string[]): Promi
   return [...new Set([...listed, ...ids])].filter((id) => ids.includes(id) && !deeperIds.has(id));
 }
 
+/** Names those of these exercises' chapters that cannot be read, which say what is main, deeper or optional. */
+export async function warnOfUnreadableChapters(context: Context, ids: readonly string[]): Promise<void> {
+  await new CourseReader(courseFoldersOf(context), "overview").chapters(ids.map(chapterOf));
+}
+
+/** The same for the commands that grade, which need only a chapter's header: without it, no exercise is optional. */
+export async function warnOfUnreadableHeaders(context: Context, ids: readonly string[]): Promise<void> {
+  const chapters = [...new Set(ids.map(chapterOf))];
+  const lacking = chapters.filter((chapter) => Object.keys(readChapterHeader(context.root, chapter)).length === 0);
+  if (lacking.length > 0) await warnOfUnreadableChapters(context, lacking);
+}
+
 /** For the help of the commands that grade. */
 export const chapterSelectionHelp = `
 A chapter stands for its main and deeper exercises, except repairs: name those too.`;
@@ -64,6 +76,7 @@ A chapter stands for its main and deeper exercises, except repairs: name those t
 /** The exercises that a teacher's arguments select. A note names the main exercises that a chapter leaves out. */
 export async function resolveGradedIds(context: Context, args: readonly string[]): Promise<readonly string[]> {
   const ids = await resolveExerciseIds(context, args, true);
+  await warnOfUnreadableHeaders(context, ids);
   const leftOut = exercisesOfChapters(context, args, ids).filter((id) => !ids.includes(id));
   const main = await mainAmong(context, leftOut);
   if (main.length > 0) {

@@ -11,7 +11,7 @@ import type { Context } from "../context";
 import type { TeacherInputs } from "../../grade/roster/teacher-inputs";
 import { CommandError, exitCodes, UsageError } from "../errors";
 import { formatCount, formatDuration } from "../terminal";
-import { chapterSelectionHelp, resolveGradedIds, stageOption } from "./exercise-arguments";
+import { chapterSelectionHelp, resolveGradedIds, stageOption, warnOfUnreadableHeaders } from "./exercise-arguments";
 import { readTeacherInputs } from "./teacher-inputs";
 import type { TeachersFlags } from "./teacher-inputs";
 
@@ -124,6 +124,7 @@ async function gradeAndWriteReports(
   const { writeReports, writeScores } = await import("../../grade/reports/write");
   const out = resolve(context.cwd, flags.out);
   const exercises = flags.exercise && (await resolveGradedIds(context, flags.exercise));
+  if (exercises === undefined) await warnOfUnreadableHeaders(context, grading.exerciseIds(context.root));
   const { roster, corrections } = teacherInputs;
   const locations = { root: context.root, paths, out };
   const separator = roster?.table.separator === ";" ? ";" : ",";

@@ -43,9 +43,6 @@ async function listChapters(json: boolean, context: Context): Promise<void> {
   for (const [index, row] of alignColumns(rows).entries()) {
     for (const line of [row, ...stepLines(chapters[index]!, standing, context)]) context.out.line(line);
   }
-  for (const { path, fault: readError } of chapters) {
-    if (readError !== null) context.error.line(`${context.error.style("yellow", "warning:")} ${path}: ${readError}`);
-  }
   if (progress.leftOff !== null) {
     context.out.line(`\nYou left off in ${progress.leftOff.chapter}: npx distlab start continues there.`);
   }
@@ -87,12 +84,15 @@ function chapterRow(chapter: ChapterStanding, isStarted: boolean, { out }: Conte
   const exercisesText = total === 0 ? "" : `${formatCount(completion.exercises, "main exercise")}, ${pointsText}`;
   const hasTasks = completion.exercises + completion.predictions > 0;
   const progressText = hasTasks ? formatCompletion(completion, isStarted) : "not begun";
+  const openPredictions = completion.predictions - completion.answered;
+  const hasOnlyPredictionsLeft = !completion.done && total > 0 && earned === total;
+  const remainder = hasOnlyPredictionsLeft ? `, ${formatCount(openPredictions, "prediction")} left` : "";
   return [
     completion.done ? out.style("green", "✓") : progressText === "not begun" ? " " : out.style("cyan", "▸"),
     out.style("bold", number),
     title,
     out.style("dim", minutes === null ? "" : formatChapterDuration(minutes, chapter.lab?.duration)),
     out.style("dim", exercisesText),
-    progressText === "not begun" ? "" : progressText,
+    progressText === "not begun" ? "" : progressText + remainder,
   ];
 }

@@ -4,25 +4,27 @@ import { isShortAnswer } from "../../course/notebook-ids";
 import { answerPath, createStubReader } from "../../work/disk/answers";
 import { readIfPresent, toUnixLineEndings } from "../../work/disk/files";
 import { openLearnersWork } from "../../work/disk/grader";
-import { resetChapter } from "../../work/disk/original-chapter";
 import { DiskStore } from "../../work/disk/disk-store";
 import { backUpText } from "../../work/backups";
 import { courseFoldersOf, displayPath, saveFailureReporter } from "../context";
 import type { Context } from "../context";
-import { UsageError } from "../errors";
+import { exitCodes, UsageError } from "../errors";
 import { resolveExerciseIds, matchesChapter } from "./exercise-arguments";
+import { resetNotebook, resetNotebookAt } from "./reset-notebook";
 
-export function define(command: Command, context: Context): void {
+export function define(command: Command, context: Context, finish: (exitCode: number) => void): void {
   command
-    .argument("[id...]", "an exercise: NN-slug/name; or a chapter, with its text and its exercises: 05")
+    .argument("[id...]", "an exercise: NN-slug/name; a chapter with its exercises: 05; or only its .ipynb file")
     .option("--all", "all exercises of the course")
     .option("--predictions", "reset predictions instead: those of the chapters named, or all")
     .addHelpText(
       "after",
       "\nNothing is lost: your text is backed up in .distlab/kept/.\nThe points that you have earned stay, also with --all.",
     )
-    .action((args: readonly string[], flags: { readonly all?: true; readonly predictions?: true }) =>
-      flags.predictions === true ? resetPredictions(args, context) : reset(args, flags.all === true, context),
+    .action(async (args: readonly string[], flags: { readonly all?: true; readonly predictions?: true }) =>
+      flags.predictions === true
+        ? resetPredictions(args, context)
+        : finish(await reset(args, flags.all === true, context)),
     );
 }
 
@@ -45,23 +47,18 @@ async function resetPredictions(args: readonly string[], context: Context): Prom
   out.line(`${countText} reset; a backup is in ${backupLabel}. Reload the page to answer again.`);
 }
 
-async function reset(args: readonly string[], all: boolean, context: Context): Promise<void> {
+/** @returns the exit code */
+async function reset(args: readonly string[], all: boolean, context: Context): Promise<number> {
   if (args.length === 0 && !all) throw new UsageError("name an exercise or a chapter to reset, or use --all");
-  const ids = await resolveExerciseIds(context, args, all, true);
-  for (const chapter of new Set(ids.map((id) => id.split("/")[0] ?? ""))) {
-    if (args.some((arg) => matchesChapter(arg, chapter))) {
-      context.out.line(await resetNotebook(context, chapter));
-    }
-  }
+  const paths = args.filter((arg) => arg.endsWith(".ipynb"));
+  const names = args.filter((arg) => !paths.includes(arg));
+  const ids = names.length > 0 || paths.length === 0 ? await resolveExerciseIds(context, names, all, true) : [];
+  let exitCode: number = exitCodes.done;
+  for (const path of paths) if (!(await resetNotebookAt(context, path))) exitCode = exitCodes.failed;
+  for (const chapter of new Set(ids.map((id) => id.split("/")[0] ?? "")))
+    if (names.some((name) => matchesChapter(name, chapter))) await resetNotebook(context, chapter);
   for (const id of ids) context.out.line(await resetExercise(context, id));
-}
-
-/** Restores a chapter's original notebook. @returns the message to print */
-async function resetNotebook(context: Context, chapter: string): Promise<string> {
-  const original = await resetChapter(courseFoldersOf(context), `${chapter}.ipynb`);
-  if (original === null) return `${chapter}: there is no original chapter to restore`;
-  if (original.backupPath === null) return `${chapter}: the chapter is unchanged`;
-  return `${chapter}: the original chapter is restored; yours is in ${displayPath(context, original.backupPath)}`;
+  return exitCode;
 }
 
 /** Restores an exercise's starter code. @returns the message to print */

@@ -31,18 +31,24 @@ async function showSolution(arg: string, flags: Flags, context: Context): Promis
   const id = await resolveExerciseId(context, arg);
   const { answers, attempts } = openLearnersWork(courseFoldersOf(context), saveFailureReporter(context));
   const step = flags.step === undefined ? undefined : resolveStep(context, id, flags.step);
+  const describeMissing = async (): Promise<string> => {
+    // Name the stage, because the teacher may have released the solutions of earlier stages.
+    const stage = step?.stage ?? (await attempts.state(id)).stage?.number;
+    return `this copy of the course has no ${stage === undefined ? "solutions" : `solution for stage ${stage}`}`;
+  };
   const solution = await attempts
     .solution(id, flags.show === true || flags.continue === true, step?.number)
     .catch(async (error: unknown) => {
       if (!(error instanceof NotFoundError)) throw error;
-      // Name the stage in the error, because the teacher may have released the solutions of earlier stages.
-      const stage = step?.stage ?? (await attempts.state(id)).stage?.number;
-      const missingItem = stage === undefined ? "solutions" : `solution for stage ${stage}`;
-      throw new CommandError(`this copy of the course has no ${missingItem}`, "Ask the person who gave it to you.");
+      throw new CommandError(await describeMissing(), "Ask the person who gave it to you.");
     });
   if (solution === null) {
     const subject = step === undefined ? id : `${id} --step ${step.number}`;
-    const remedy = `npx distlab hint ${subject} helps without giving it away; npx distlab solution ${subject} --show shows it anyway.`;
+    const hint = `npx distlab hint ${subject} helps without giving it away`;
+    const { hasSolution = true, steps } = await attempts.state(id);
+    const isAvailable = step === undefined ? hasSolution : steps?.find(({ number }) => number === step.number)?.hasCode;
+    if (!isAvailable) throw new CommandError(await describeMissing(), `${hint}.`);
+    const remedy = `${hint}; npx distlab solution ${subject} --show shows it anyway.`;
     throw new CommandError(`${id} has not been passed yet`, remedy);
   }
   if (step !== undefined) {

@@ -17,7 +17,10 @@ import { verdictOn } from "../widgets/prediction";
 export type WrittenAnswer = Omit<PracticeAttempt, "at" | "isInRound"> & { readonly place: number };
 
 const openRecords = (remarks: Set<string>): ProgressRecords =>
-  new ProgressRecords(new DiskStore(findCourseFolders()), () => void remarks.add("This answer could not be saved."));
+  new ProgressRecords(
+    new DiskStore({ ...findCourseFolders(), warn: (message) => remarks.add(message) }),
+    () => void remarks.add("This answer could not be saved."),
+  );
 
 /** For a client that does not send a cell's metadata. Null if the course has no such question. */
 async function solutionInCourse({ id, choices }: Question): Promise<PredictionSolution | null> {

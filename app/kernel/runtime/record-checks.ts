@@ -17,8 +17,12 @@ async function checkAndRecord(
 ): Promise<ExerciseResult | null> {
   const { openLearnersWork } = await import("../../work/disk/grader");
   // The answer is LEARNER/exercises/CHAPTER/NAME.ts.
-  const { attempts } = openLearnersWork({ course, learner: resolve(path, "../../..") }, warnUnsaved);
-  return attempts.checkIfEdited(id, { isQuick });
+  const learner = resolve(path, "../../..");
+  const warnings = new Set<string>();
+  const { attempts } = openLearnersWork({ course, learner, warn: (message) => warnings.add(message) }, warnUnsaved);
+  const result = await attempts.checkIfEdited(id, { isQuick });
+  for (const warning of warnings) console.warn(warning);
+  return result;
 }
 
 /** Registers the global hook that lib/grade/check.ts looks for. */

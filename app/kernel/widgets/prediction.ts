@@ -40,12 +40,13 @@ export function predictionWidget(
   const showChildren = (...ids: string[]): void =>
     models.update(box, { children: [heading, ...ids].map(modelReference) });
   const showMessage = (text: string): void => showChildren(models.open(cellId, "Output", markdownOutputState(text)));
-  let warning = "";
+  const warnings = new Set<string>();
   const records = new ProgressRecords(
-    new DiskStore(findCourseFolders()),
-    () => (warning = "\n\nThis answer could not be saved."),
+    new DiskStore({ ...findCourseFolders(), warn: (message) => warnings.add(message) }),
+    () => warnings.add("This answer could not be saved."),
   );
-  const showPrediction = (prediction: Prediction): void => showMessage(formatVerdict(prediction, solution) + warning);
+  const showPrediction = (prediction: Prediction): void =>
+    showMessage([formatVerdict(prediction, solution), ...warnings].join("\n\n"));
   const showError = (error: unknown): void =>
     showMessage(`Your predictions could not be read or saved: ${String(error)}`);
   const createInput = (

@@ -12,8 +12,8 @@ class RoundWidget {
   readonly id: string;
   #warning = "";
   readonly #records = new ProgressRecords(
-    new DiskStore(findCourseFolders()),
-    () => (this.#warning = " This answer could not be saved."),
+    new DiskStore({ ...findCourseFolders(), warn: (message) => this.#addWarning(message) }),
+    () => this.#addWarning("This answer could not be saved."),
   );
 
   constructor(
@@ -23,6 +23,10 @@ class RoundWidget {
   ) {
     this.id = models.open(cellId, "VBox", { children: [] });
     this.#act((problems) => this.#showNext(problems, false));
+  }
+
+  #addWarning(message: string): void {
+    if (!this.#warning.includes(message)) this.#warning += ` ${message}`;
   }
 
   /** Runs a step with the library, which the cell has loaded by now, and shows its error if it fails. */

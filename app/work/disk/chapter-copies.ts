@@ -5,6 +5,8 @@ import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { chapterDigestsOf, isChapter, shortDigest } from "./chapter-file";
 import type { ChapterDigests } from "../chapter-digests";
+import { readRecord } from "../read-record";
+import { DiskStore } from "./disk-store";
 import { decodeUtf8 } from "./encoding";
 import { digest, withPathLock, backUpContent, makeFolder, readIfPresent, writeAtomically } from "./files";
 import { copiesFolder, type CourseFolders } from "../../course/folders";
@@ -97,12 +99,8 @@ export class ChapterCopies implements ChapterCopyStorage {
   digest = shortDigest;
 
   async readBase(name: string): Promise<CopyBase | null> {
-    try {
-      const value: unknown = JSON.parse((await readFile(this.basePath(name))).toString("utf8"));
-      return isObject(value) && isObject(value["cells"]) ? (value as unknown as CopyBase) : null;
-    } catch {
-      return null;
-    }
+    const base = await readRecord(new DiskStore(this.folders), `${copiesFolder}/${name}.base.json`).catch(() => null);
+    return isObject(base?.["cells"]) ? (base as unknown as CopyBase) : null;
   }
 
   async writeBase(name: string, base: CopyBase): Promise<void> {

@@ -3,7 +3,7 @@
  */
 import { isUtf8 } from "node:buffer";
 import { existsSync } from "node:fs";
-import { realpath, stat, unlink, utimes } from "node:fs/promises";
+import { readdir, realpath, stat, unlink, utimes } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { toUtf8 } from "./encoding";
 import { digest, withPathLock, listFilesBelow, makeFolder, readIfPresent } from "./files";
@@ -12,7 +12,11 @@ import type { CourseFolders } from "../../course/folders";
 import type { Store, StoredFile } from "../store";
 
 export class DiskStore implements Store {
-  constructor(protected readonly folders: CourseFolders) {}
+  readonly warn: Store["warn"];
+
+  constructor(protected readonly folders: CourseFolders) {
+    this.warn = folders.warn;
+  }
 
   /** Resolves a file's real path. Reading a missing answer falls back to the course's exercises/. */
   protected async resolvePath(path: string, access: "read" | "write"): Promise<string> {
@@ -62,6 +66,10 @@ export class DiskStore implements Store {
 
   list(folder: string): Promise<readonly string[]> {
     return listFilesBelow(this.folders.learner, folder);
+  }
+
+  async namesIn(folder: string): Promise<readonly string[]> {
+    return (await readdir(join(this.folders.learner, folder)).catch(() => [])).toSorted();
   }
 
   withLock<Result>(change: () => Promise<Result>): Promise<Result> {

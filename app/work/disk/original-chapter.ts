@@ -5,33 +5,59 @@ import { isChapter } from "./chapter-file";
 import { ChapterCopies } from "./chapter-copies";
 import { withPathLock, backUpContent, readIfPresent, toUnixLineEndings } from "./files";
 import { originalsFolder, readManifest } from "./handout-files";
-import { replaceFile, versionOf, type Fate } from "./safe-overwrite";
-import { readSource } from "./update/source";
+import { replaceFile, versionOf } from "./safe-overwrite";
+import { findSource, knownVersionOf, readSource } from "./update/source";
 import { Checkout } from "../../course/git";
-import type { CourseFolders } from "../../course/folders";
+import { isInstalled, type CourseFolders } from "../../course/folders";
+
+interface Original {
+  readonly content: Buffer;
+  /** Where it was found. "itself" means that there is only the course's file, which the learner may have edited. */
+  readonly origin: "handout" | "package" | "itself" | { readonly commit: string };
+}
+
+/** The last commit of this branch in which the file is a readable chapter. */
+async function lastReadable(git: Checkout, name: string): Promise<Original | null> {
+  const path = `notebooks/${name}`;
+  const at = async (commit: string): Promise<Original | null> => {
+    const content = await git.fileAt(commit, path);
+    return content !== null && isChapter(name, content) ? { content, origin: { commit } } : null;
+  };
+  const head = await git.tryRun("rev-parse", "--verify", "--quiet", "HEAD");
+  if (head === null) return null;
+  const latest = await at(head);
+  if (latest !== null) return latest;
+  const changes = await git.tryRun("rev-list", "--first-parent", head, "--", `:(literal)${path}`);
+  for (const commit of changes?.match(/\w+/g) ?? []) {
+    const earlier = await at(commit);
+    if (earlier !== null) return earlier;
+  }
+  return null;
+}
 
 /**
- * A chapter's current file and its original; null if there is no such chapter. In a checkout, Jupyter saves into the
- * course's own file, so the original comes from git. In a learner's own repository, the last commit may be older than
- * the last update, or have the learner's edits, so a handout's manifest says which version is the teacher's.
+ * A chapter's original; null if none is found. In a checkout, Jupyter saves into the course's own file, so the original
+ * comes from git. In a learner's own repository, the last commit may be older than the last update, or have the
+ * learner's edits, so a handout's manifest says which version is the teacher's.
  * @param name "05-two-generals.ipynb"
  */
-async function readCourseFile(
-  { course }: CourseFolders,
-  name: string,
-): Promise<{ current: Buffer; original: Buffer } | null> {
-  const current = await readIfPresent(join(course, "notebooks", name));
-  if (current === null || !isChapter(name, current)) return null;
+async function findOriginal({ course }: CourseFolders, name: string): Promise<Original | null> {
+  const path = `notebooks/${name}`;
+  const current = await readIfPresent(join(course, path));
   const git = new Checkout(course);
-  const committed = (await git.isTopLevel()) ? await git.fileAt("HEAD", `notebooks/${name}`) : null;
-  const version = (await readManifest(course).catch(() => null))?.files[`notebooks/${name}`];
-  const candidates = [committed, current, await readIfPresent(join(course, originalsFolder, "notebooks", name))];
-  if (version !== undefined && committed !== null)
-    candidates.push(await git.fileAt("@{upstream}", `notebooks/${name}`));
-  const taken = version === undefined ? undefined : (await readSource(course))?.commit;
-  if (taken !== undefined) candidates.push(await git.fileAt(taken, `notebooks/${name}`));
-  const handedOut = candidates.find((candidate) => candidate !== null && versionOf(candidate) === version);
-  return { current, original: handedOut ?? committed ?? current };
+  const isRepository = await git.isTopLevel();
+  const committed = isRepository ? await lastReadable(git, name) : null;
+  const version = (await readManifest(course).catch(() => null))?.files[path];
+  if (version !== undefined) {
+    const candidates = [committed?.content ?? null, current, await readIfPresent(join(course, originalsFolder, path))];
+    if (isRepository) candidates.push(await git.fileAt("@{upstream}", path));
+    const taken = (await readSource(course))?.commit;
+    if (taken !== undefined) candidates.push(await git.fileAt(taken, path));
+    const content = candidates.find((candidate) => candidate !== null && versionOf(candidate) === version);
+    if (content && isChapter(name, content)) return { content, origin: "handout" };
+  }
+  if (committed !== null || current === null || !isChapter(name, current)) return committed;
+  return { content: current, origin: isInstalled(course) && !isRepository ? "package" : "itself" };
 }
 
 /** Compares contents, ignoring line endings, which git may convert on Windows. */
@@ -39,7 +65,7 @@ const hasSameText = (file: Buffer, text: Buffer): boolean => toUnixLineEndings(f
 
 /** A chapter's original text, without side effects. Null for a notebook that is not a chapter. */
 export const readOriginalText = async (folders: CourseFolders, name: string): Promise<string | null> =>
-  (await readCourseFile(folders, name))?.original.toString("utf8") ?? null;
+  (await findOriginal(folders, name))?.content.toString("utf8") ?? null;
 
 export interface OriginalWithBackup {
   readonly content: Buffer;
@@ -53,36 +79,81 @@ export async function backUpAndReadOriginal(
   name: string,
   now: Date,
 ): Promise<OriginalWithBackup | null> {
-  const file = await readCourseFile(folders, name);
-  if (file === null) return null;
-  const copy = await new ChapterCopies(folders).refresh(name);
-  const readersVersion = copy === null ? file.current : await readFile(copy);
-  const backupPath = hasSameText(readersVersion, file.original)
-    ? null
-    : await backUpContent(folders.learner, `notebooks/${name}`, readersVersion, now);
-  return { content: file.original, backupPath };
+  const original = await findOriginal(folders, name);
+  if (original === null) return null;
+  const copies = new ChapterCopies(folders);
+  const copy = await copies.refresh(name);
+  const readersVersion = await (copy === null ? readIfPresent(copies.chapterPath(name)) : readFile(copy));
+  const backupPath =
+    readersVersion === null || hasSameText(readersVersion, original.content)
+      ? null
+      : await backUpContent(folders.learner, `notebooks/${name}`, readersVersion, now);
+  return { content: original.content, backupPath };
 }
 
-/** Restores a chapter's original text, after backing up the reader's. Null for a notebook that is not a chapter. */
-export async function resetChapter(folders: CourseFolders, name: string): Promise<OriginalWithBackup | null> {
-  const file = await readCourseFile(folders, name);
-  if (file === null) return null;
+export interface ChapterReset {
+  readonly origin: Original["origin"];
+  /** The backups of the learner's copy and of the course's file, relative to the learner's folder. */
+  readonly backupPaths: readonly string[];
+  /** Whether the course's file was missing and is back, or cannot be written since a folder is in its place. */
+  readonly file: "present" | "recreated" | "blocked";
+  /** Whether the original is known to differ from the source's version. */
+  readonly differsFromSource: boolean;
+  /** Whether git still lists the file as unmerged. */
+  readonly isUnmerged: boolean;
+}
+
+/** The source's version of a file, as last fetched: null if it has none, undefined if no source is known. */
+async function sourceFile(git: Checkout, path: string): Promise<Buffer | null | undefined> {
+  const updatesFrom = (await readManifest(git.folder).catch(() => null))?.updatesFrom;
+  const source = await findSource(git, { updatesFrom }).catch(() => null);
+  const version = source === null ? null : await knownVersionOf(git, source);
+  return version === null ? undefined : git.fileAt(version, path);
+}
+
+/**
+ * Restores a chapter's original text, after backing up the reader's. Null if there is no original.
+ * @param only restores just the course's file, or removes just the learner's copy
+ */
+export async function resetChapter(
+  folders: CourseFolders,
+  name: string,
+  only?: "file" | "copy",
+): Promise<ChapterReset | null> {
+  const original = await findOriginal(folders, name);
+  if (original === null) return null;
+  const { content, origin } = original;
+  const path = `notebooks/${name}`;
+  const git = new Checkout(folders.course);
+  const isCommit = typeof origin === "object";
+  const theirs = isCommit ? await sourceFile(git, path) : undefined;
+  // A commit that removes a chapter from the source is the teacher's.
+  if (theirs === null && (await git.fileAt("HEAD", path)) === null) return null;
   const copies = new ChapterCopies(folders);
-  // Update the copy first, so that only the reader's own changes count as differences.
-  await copies.refresh(name);
-  const { original } = file;
-  let backupPath: string | null = null;
-  const restore = (path: string, content: Buffer | null): Promise<Fate> =>
-    replaceFile(folders.learner, relative(folders.learner, path), {
-      content,
-      backupAs: `notebooks/${name}`,
-      isCourses: (current) => hasSameText(current, original),
-      ifEdited: () => ({ content, onBackup: (backup) => void (backupPath ??= backup) }),
+  const backupPaths = new Set<string>();
+  const restore = (target: string, successor: Buffer | null) =>
+    replaceFile(folders.learner, relative(folders.learner, target), {
+      content: successor,
+      backupAs: path,
+      isCourses: (current) => hasSameText(current, content),
+      ifEdited: () => ({ content: successor, onBackup: (backup) => void backupPaths.add(backup) }),
     });
-  await withPathLock(folders.learner, async () => {
-    await restore(copies.pathOf(name), null);
-    await copies.removeBase(name);
-  });
-  await restore(copies.chapterPath(name), original);
-  return { content: original, backupPath };
+  if (only !== "file") {
+    // Update the copy first, so that only the reader's own changes count as differences.
+    await copies.refresh(name);
+    await withPathLock(folders.learner, async () => {
+      await restore(copies.pathOf(name), null);
+      await copies.removeBase(name);
+    });
+  }
+  const fate = only === "copy" ? "same" : await restore(copies.chapterPath(name), content);
+  // The handout's version is not the original only if it was not found.
+  const isHandout = (await readManifest(folders.course).catch(() => null))?.files[path] !== undefined;
+  return {
+    origin,
+    backupPaths: [...backupPaths],
+    file: fate === "replaced" ? "recreated" : fate === "kept" ? "blocked" : "present",
+    differsFromSource: isCommit && (theirs ? !hasSameText(theirs, content) : isHandout),
+    isUnmerged: only !== "copy" && Boolean(await git.tryRun("ls-files", "--unmerged", "--", path)),
+  };
 }

@@ -144,7 +144,9 @@ test.each([
   [{}, "--global PACKAGE, or as you installed it the first time"],
   [{ dependencies: { "distlab-course": "^1.2.0" } }, "distlab-course@latest"],
   [{ dependencies: { "distlab-course": "1.2.0" } }, "distlab-course@latest"],
-  [{ devDependencies: { distlab: "github:ada/ds-2027" } }, "distlab@github:ada/ds-2027"],
+  [{ devDependencies: { distlab: "github:ada/ds-2027" } }, "--allow-git=all distlab@github:ada/ds-2027"],
+  [{ dependencies: { distlab: "git+https://x.test/ds" } }, "--allow-git=all distlab@git+https://x.test/ds"],
+  [{ dependencies: { distlab: "https://x.test/ds.tgz" } }, "--allow-remote=all distlab@https://x.test/ds.tgz"],
   [{ dependencies: { distlab: "file:old.tgz" } }, "distlab@file:PACKAGE    (the newer package's file)"],
 ])("a package that was installed with %j names the command that renews it", async (manifest, target) => {
   const course = join(commandLine().root, "node_modules/distlab-course");

@@ -174,7 +174,7 @@ test("reset of a chapter brings its text back too, and keeps the reader's", asyn
   const { root, type } = learner();
   const name = `notebooks/${chapter}.ipynb`;
   const original = readFileSync(join(root, name), "utf8");
-  expect((await type("reset", "05")).out).toContain("05-two-generals: the chapter is unchanged");
+  expect((await type("reset", "05")).out).toContain(`there is no original here to compare ${name} with`);
   const copy = join(root, ".distlab", name);
   mkdirSync(dirname(copy), { recursive: true });
   const mine = original.replace("Two generals", "My generals");
@@ -183,7 +183,7 @@ test("reset of a chapter brings its text back too, and keeps the reader's", asyn
   await type("reset", id);
   expect(readFileSync(copy, "utf8")).toBe(mine);
   const { out } = await type("reset", "05");
-  const [, kept = ""] = /the original chapter is restored; yours is in (\S+)/.exec(out) ?? [];
+  const [, kept = ""] = /the page shows \S+ again; yours is in (\S+)/.exec(out) ?? [];
   expect(readFileSync(join(root, kept), "utf8")).toContain("My generals");
   expect(existsSync(copy)).toBe(false);
   expect(readFileSync(join(root, name), "utf8")).toBe(original);
@@ -199,10 +199,10 @@ test("an untouched chapter in a clone with Windows' line ends is not taken for t
   git("commit", "--quiet", "--message", "the course");
   const windows = readFileSync(path, "utf8").replaceAll("\n", "\r\n");
   writeFileSync(path, windows);
-  expect((await type("reset", "05")).out).toContain("05-two-generals: the chapter is unchanged");
+  expect((await type("reset", "05")).out).toContain("05-two-generals: the chapter is the same as in commit");
   expect(readFileSync(path, "utf8")).toBe(windows);
   writeFileSync(path, windows.replace("Two generals", "My generals"));
-  expect((await type("reset", "05")).out).toContain("the original chapter is restored");
+  expect((await type("reset", "05")).out).toContain("the chapter is restored from commit");
 });
 
 test("reset takes predictions back, those of a chapter or all, and keeps them", async () => {
@@ -239,6 +239,7 @@ test("a copy that was handed out without solutions says so", async () => {
   rmSync(join(root, "solutions"));
   const { error, exitCode } = await type("solution", id, "--show");
   expect(error).toMatch(/has no solutions/);
+  expect((await type("solution", id)).error).toMatch(/has no solutions\n.* hint \S+ helps without giving it away.\n$/);
   expect(exitCode).toBe(1);
 });
 

@@ -1,6 +1,8 @@
 /** What happens to the reader's work is the same on a disk and in a browser. */
 import { describe, expect, test } from "vitest";
 import { NotFoundError } from "../../../app/work/store";
+import { checkStoppedMessage } from "../../../lib/grade/processes/messages";
+import { scoreSummary } from "../../../lib/grade/stages";
 import { course, id, path, places, stub, workIn } from "./stores";
 
 describe.each(Object.entries(places))("in %s", (_where, open) => {
@@ -64,6 +66,19 @@ describe.each(Object.entries(places))("in %s", (_where, open) => {
     const state = await workIn(await again()).attempts.state(id);
     expect(state).toMatchObject({ best: 3, maxScore: 4, passed: false, last: { result: { score: 1 } } });
     expect(state.last?.version).toBe((await answers.read(id)).version);
+  });
+
+  test("a stopped check leaves the last score", async () => {
+    const { store } = await open();
+    const { answers, attempts } = workIn(store);
+    await answers.save(id, "!!!!", (await answers.read(id)).version);
+    const passed = await attempts.check(id);
+    const message = checkStoppedMessage;
+    const checks = [{ name: "All", kind: "examples", points: 0, maxPoints: 4, passed: false, message }];
+    const stopped = { ...passed, score: 0, passed: false, problems: [message], checks } as typeof passed;
+    await workIn(store, { ...course(), check: async () => stopped }).attempts.check(id);
+    expect((await attempts.all())[id]).toMatchObject({ score: 4, best: 4, last: { result: { score: 4 } } });
+    expect(scoreSummary(stopped)).toBe("Not judged");
   });
 
   test("an exercise is passed no more when an update adds a check, and the solution waits again", async () => {

@@ -93,7 +93,7 @@ for (const kind of ["own repository", "archive"] as const)
       await update();
       addNote(chapterIn(folder), "mine");
       expect(await readOriginalText(foldersOf(folder), name)).toBe(readFileSync(chapterIn(teacher.repository), "utf8"));
-      const { backupPath } = (await resetChapter(foldersOf(folder), name))!;
+      const [backupPath] = (await resetChapter(foldersOf(folder), name))!.backupPaths;
       expect([sourcesAt(chapterIn(folder)), sourcesAt(join(folder, backupPath!))]).toEqual([
         [...corrected, "new 3"],
         [...corrected, "new 3", "mine"],

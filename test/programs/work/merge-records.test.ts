@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { attemptsPath, predictionsPath } from "../../../app/work/record-paths";
 import { mergeRecords } from "../../../app/work/merge-records";
-import { progressPath } from "../../../app/work/progress-records";
+import { progressPath } from "../../../app/work/record-paths";
 import { WorkRecord } from "../../../app/work/json-file";
 import { MemoryStore } from "../../../app/work/text-store";
 

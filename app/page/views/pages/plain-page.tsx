@@ -1,6 +1,7 @@
 /** The frame of a page that is not a chapter: its title, and on a phone the button that opens the list of chapters. */
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect } from "preact/hooks";
+import { FileWarnings } from "../common/file-warnings";
 import { Icon } from "../common/icons";
 
 interface Properties {
@@ -26,6 +27,7 @@ export function PlainPage({ name, title, isBusy = false, onMenu, children }: Pro
         <Icon name="menu" />
       </button>
       <h1>{title}</h1>
+      <FileWarnings />
       {children}
     </main>
   );

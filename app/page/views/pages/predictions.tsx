@@ -7,6 +7,7 @@ import { InlineMarkdown } from "../../output/inline-markdown";
 import { chapterOf } from "../../state/course/course";
 import { addressOf } from "../../state/navigation/route";
 import { LoadErrorBanner } from "../chapter/banners";
+import { FileWarnings } from "../common/file-warnings";
 import { Icon } from "../common/icons";
 import { CalibrationSection } from "./confidence-calibration";
 import style from "./predictions.css" with { type: "text" };
@@ -88,6 +89,7 @@ export function Predictions({ onMenu }: { onMenu: () => void }): JSX.Element {
       </button>
       <style>{style}</style>
       <h1>Your predictions</h1>
+      <FileWarnings />
       {result === null ? null : "failed" in result ? (
         <LoadErrorBanner subject="Your predictions" reason={result.failed} load={load} />
       ) : (

@@ -1,0 +1,42 @@
+/** Banners that name the learner's files that cannot be read. Each stays until it is repaired or dismissed. */
+import type { JSX } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { currentCourse } from "../../state/course/course";
+import { namespacedKey } from "../../state/storage/namespaced-key";
+import { StoredValue } from "../../state/storage/stored-value";
+import { Icon } from "./icons";
+
+const storedDismissals = (): StoredValue<readonly string[]> => new StoredValue(namespacedKey("dismissed-warnings"));
+
+export function FileWarnings(): JSX.Element {
+  const warnings = currentCourse.value?.map.warnings;
+  // Null until the browser's storage is read, which a prerendered page cannot do.
+  const [dismissed, setDismissed] = useState<readonly string[] | null>(null);
+  const isLoaded = currentCourse.value !== null;
+  useEffect(() => {
+    if (!isLoaded) return;
+    const stored = storedDismissals().value ?? [];
+    // A warning that has gone is shown again if it comes back.
+    const current = stored.filter((warning) => warnings?.includes(warning));
+    if (current.length < stored.length) storedDismissals().write(current);
+    if (warnings !== undefined) setDismissed(current);
+  }, [isLoaded, warnings]);
+  const dismiss = (warning: string): void => {
+    const all = [...(dismissed ?? []), warning];
+    storedDismissals().write(all);
+    setDismissed(all);
+  };
+  const shown = dismissed === null ? [] : (warnings ?? []).filter((warning) => !dismissed.includes(warning));
+  return (
+    <>
+      {shown.map((warning) => (
+        <div class="banner banner-warn file-warning" role="status" key={warning}>
+          <p>{warning}</p>
+          <button type="button" class="icon-button" aria-label="Dismiss" onClick={() => dismiss(warning)}>
+            <Icon name="close" />
+          </button>
+        </div>
+      ))}
+    </>
+  );
+}

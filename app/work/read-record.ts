@@ -1,0 +1,62 @@
+/** Reads a JSON record in `.distlab/`, and says what is wrong if it cannot be read. */
+import { parseJsonFields, type JsonFields } from "./json-fields";
+import { attemptsPath, donePath, practicePath, predictionsPath, progressPath, sourcePath } from "./record-paths";
+import type { Store } from "./store";
+
+/** A backup has the record's path, this, and the time in milliseconds. */
+const backupMark = ".unreadable-";
+
+const replacedBy = (event: string): string => `${event} replaces the file, and keeps a backup beside it.`;
+
+/** What follows if a record cannot be read, by its path. */
+const consequences: { readonly [path: string]: string | undefined } = {
+  [attemptsPath]: `Your points count as 0, and npx distlab check earns them again. ${replacedBy("The next check or hint")}`,
+  [predictionsPath]: `The predictions in it count as unanswered. ${replacedBy("Your next prediction")}`,
+  [progressPath]: `The course does not know where you left off. ${replacedBy("Opening a chapter")}`,
+  [practicePath]: `The problems that you have solved count as new. ${replacedBy("Your next answer to a problem")}`,
+  [donePath]: "A chapter that has gained tasks since you finished it counts as unfinished. Repair or delete the file.",
+  [sourcePath]: `The source is taken from git's records instead. ${replacedBy("An update")}`,
+};
+
+function faultOf(text: string): string {
+  const conflictLine = text.split("\n").findIndex((line) => /^<{7}(?:\s|$)/.test(line)) + 1;
+  if (conflictLine > 0) return `it has a merge conflict in line ${conflictLine}`;
+  return text.trim() === "" ? "it is empty" : "it is not a valid JSON object";
+}
+
+/**
+ * Writes nothing.
+ * @returns undefined if there is no such file; null if it cannot be read, which is reported to `warn`
+ */
+export async function readRecord(
+  store: Store,
+  path: string,
+  warn = store.warn,
+): Promise<JsonFields | null | undefined> {
+  const file = await store.read(path);
+  if (file === null) return undefined;
+  const fields = parseJsonFields(file.text);
+  if (fields === null)
+    warn?.(`${path} cannot be read: ${faultOf(file.text)}. ${consequences[path] ?? "The course goes on without it."}`);
+  return fields;
+}
+
+/** Backs up a record that cannot be read and is about to be replaced. */
+export async function backUpRecord(store: Store, path: string): Promise<void> {
+  const backupPath = path + backupMark + Date.now();
+  await store.copy(path, backupPath);
+  store.warn?.(`A backup of the unreadable record is in ${backupPath}`);
+}
+
+/** For the page: the learner's records that cannot be read, and those that were replaced for that reason. */
+export async function recordWarnings(store: Store): Promise<readonly string[]> {
+  const warnings: string[] = [];
+  for (const path of [attemptsPath, predictionsPath, progressPath, practicePath, donePath])
+    await readRecord(store, path, (message) => warnings.push(message));
+  const backupNames = (await store.namesIn(".distlab")).filter((name) => name.includes(backupMark));
+  const replaced = backupNames.map((name) => {
+    const [record] = name.split(backupMark);
+    return `.distlab/${record} could not be read, and was replaced by a new record. A backup is in .distlab/${name}`;
+  });
+  return [...warnings, ...replaced];
+}

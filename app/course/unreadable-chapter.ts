@@ -1,6 +1,6 @@
 /** The warning about a notebook that cannot be read, for the command line and the page. */
 
-const restoreAdvice = (path: string): string => `To restore it: npx distlab reset ${path}`;
+const resetCommand = (path: string): string => `npx distlab reset ${path}`;
 
 /** @param fault the error with which reading has failed */
 export function unreadableNotebookWarning(path: string, fault: string, kind: "chapter" | "copy" | "own"): string {
@@ -10,8 +10,8 @@ export function unreadableNotebookWarning(path: string, fault: string, kind: "ch
       ? "The chapter's main path and predictions are unknown, so all its exercises count as main."
       : "The page cannot open the chapter, and the predictions written in this copy do not count.";
   const observation = fault.replace(/ Choose one of them: .*/, "");
-  return `${path} cannot be read. ${observation} ${consequence} ${restoreAdvice(path)} (which keeps a backup)`;
+  return `${path} cannot be read. ${observation} ${consequence} To restore it, with a backup: ${resetCommand(path)}`;
 }
 
 export const missingChapterWarning = (path: string): string =>
-  `${path} is missing, so the chapter is left out of the main path. ${restoreAdvice(path)}`;
+  `${path} is missing, so the chapter is left out of the main path. To restore it: ${resetCommand(path)}`;

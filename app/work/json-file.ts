@@ -4,7 +4,7 @@
  */
 import { markWork } from "./completed-tasks";
 import type { JsonFields } from "./json-fields";
-import { backUpRecord, readRecord } from "./read-record";
+import { backUpRecord, invalidKeysOf, readRecord } from "./read-record";
 import { attemptsPath, predictionsPath } from "./record-paths";
 import { errorCode, type Store } from "./store";
 
@@ -35,7 +35,8 @@ export class WorkRecord {
       const { next, result } = update(this.unsavedValue ?? stored ?? {});
       try {
         if ([attemptsPath, predictionsPath].includes(this.path)) await markWork(this.store);
-        if (stored === null) await backUpRecord(this.store, this.path);
+        const invalidCount = (fields: object = {}): number => invalidKeysOf(this.path, fields as JsonFields).length;
+        if (stored === null || invalidCount(stored) > invalidCount(next)) await backUpRecord(this.store, this.path);
         await this.store.write(this.path, `${JSON.stringify(next, null, 2)}\n`);
         this.unsavedValue = null;
       } catch (error) {

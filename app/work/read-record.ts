@@ -1,5 +1,7 @@
 /** Reads a JSON record in `.distlab/`, and says what is wrong if it cannot be read. */
-import { parseJsonFields, type JsonFields } from "./json-fields";
+import { isJsonFields, parseJsonFields, type JsonFields } from "./json-fields";
+import { isPracticeAttempt } from "./practice";
+import { isPrediction, parseProgress } from "./progress";
 import { attemptsPath, donePath, practicePath, predictionsPath, progressPath, sourcePath } from "./record-paths";
 import type { Store } from "./store";
 
@@ -17,6 +19,19 @@ const consequences: { readonly [path: string]: string | undefined } = {
   [donePath]: "A chapter that has gained tasks since you finished it counts as unfinished. Repair or delete the file.",
   [sourcePath]: `The source is taken from git's records instead. ${replacedBy("An update")}`,
 };
+
+/** The keys of a readable record's entries that do not count. */
+export function invalidKeysOf(path: string, fields: JsonFields): readonly string[] {
+  if (path === progressPath) {
+    const { chapters = {} } = fields;
+    const valid = parseProgress(fields).chapters;
+    return isJsonFields(chapters) ? Object.keys(chapters).filter((id) => !Object.hasOwn(valid, id)) : ["chapters"];
+  }
+  const isValid = { [attemptsPath]: isJsonFields, [predictionsPath]: isPrediction, [practicePath]: isPracticeAttempt }[
+    path
+  ];
+  return Object.keys(fields).filter((key) => isValid?.(fields[key]) === false);
+}
 
 function faultOf(text: string): string {
   const conflictLine = text.split("\n").findIndex((line) => /^<{7}(?:\s|$)/.test(line)) + 1;
@@ -38,10 +53,15 @@ export async function readRecord(
   const fields = parseJsonFields(file.text);
   if (fields === null)
     warn?.(`${path} cannot be read: ${faultOf(file.text)}. ${consequences[path] ?? "The course goes on without it."}`);
+  const [key, ...others] = invalidKeysOf(path, fields ?? {});
+  if (key !== undefined) {
+    const entries = others.length === 0 ? `The entry "${key}" does` : `The entry "${key}" and ${others.length} more do`;
+    warn?.(`${path} cannot be read completely. ${entries} not have the expected fields, and will not count.`);
+  }
   return fields;
 }
 
-/** Backs up a record that cannot be read and is about to be replaced. */
+/** Backs up a record that cannot be read, wholly or in part, and is about to be replaced. */
 export async function backUpRecord(store: Store, path: string): Promise<void> {
   const backupPath = path + backupMark + Date.now();
   await store.copy(path, backupPath);

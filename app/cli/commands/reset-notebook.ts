@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { isInstalled } from "../../course/folders";
 import { Checkout } from "../../course/git";
+import { hasPage } from "../../course/notebook-ids";
 import { readManifest } from "../../work/disk/handout-files";
 import { resetChapter, type ChapterReset } from "../../work/disk/original-chapter";
 import { describeVersion, findSource } from "../../work/disk/update/source";
@@ -21,6 +22,8 @@ export function resetNotebookAt(context: Context, path: string): Promise<boolean
 export async function resetNotebook(context: Context, chapter: string, only?: "file" | "copy"): Promise<boolean> {
   const path = `notebooks/${chapter}.ipynb`;
   const result = await resetChapter(courseFoldersOf(context), `${chapter}.ipynb`, only);
+  if (result === null && only !== undefined && !hasPage(chapter))
+    throw new UsageError(`${path} is not a chapter of the course, so it has no original`);
   const [summary, ...details] =
     only === "copy" && result !== null
       ? [describeRemoval(context, path, result)]

@@ -5,28 +5,12 @@
 import { abbreviateList } from "./answers";
 import { chooseAnswer, type ProgramCache } from "./choose";
 import { gatherFiles, type GatherContext } from "./gather";
-import type { Learner } from "./learners";
+import type { ClassEvidence, FolderLayout, Learner, SplitFolder } from "./learners";
 
 /** The learners on the roster whom a name fits. It is certain if it has their full name, id or login. */
 export interface NameMatch {
   readonly people: readonly object[];
   readonly isCertain: boolean;
-}
-
-/**
- * What shows that a folder's entries are separate submissions:
- * - `same exercise`: two owners answer the same exercise.
- * - `certain names`: two entries have the full name, id or login of different owners.
- * - `guessed names`: the entries fit different owners, and nothing more.
- * - `none`: they do not even do that.
- */
-export type ClassEvidence = "same exercise" | "certain names" | "guessed names" | "none";
-
-export interface FolderLayout {
-  /** The folder has answers beside these entries, so `alice.ts` and `bob.ts` may be helper programs. */
-  readonly hasOwnWork: boolean;
-  /** Its name and layout are those of a class, so an entry that fits nobody on the roster is a stranger's. */
-  readonly isClassLayout: boolean;
 }
 
 interface EvidenceSources {
@@ -89,12 +73,6 @@ export async function evidenceOf(
   }
   const certain = entries.filter(({ isCertain, ids }) => isCertain && (ids.length > 0 || !hasOwnWork));
   return hasTwoOwners(certain) ? "certain names" : "guessed names";
-}
-
-/** A folder or archive that was split because its entries are named for learners. */
-export interface SplitFolder {
-  readonly name: string;
-  readonly entries: readonly string[];
 }
 
 export const splitWarning = ({ name, entries }: SplitFolder): string =>

@@ -1,5 +1,4 @@
 /** Detects whether a folder or archive holds one learner's submission or a class's, and splits it by learner. */
-import type { ClassEvidence, FolderLayout, SplitFolder } from "./class-evidence";
 import { isCourseCopy, joinPath, limits, listRecursively, skipReasons } from "./listing";
 import type { FolderEntry, Listing, FolderSource } from "./listing";
 import { exerciseOf, fileKind, stemOf } from "./names";
@@ -52,6 +51,36 @@ interface Child {
  */
 export type LayoutGuess = "class" | "perhaps" | "nested" | "learner";
 
+/**
+ * What shows that a folder's entries are separate submissions:
+ * - `same exercise`: two owners answer the same exercise.
+ * - `certain names`: two entries have the full name, id or login of different owners.
+ * - `guessed names`: the entries fit different owners, and nothing more.
+ * - `none`: they do not even do that.
+ */
+export type ClassEvidence = "same exercise" | "certain names" | "guessed names" | "none";
+
+export interface FolderLayout {
+  /** The folder has answers beside these entries, so `alice.ts` and `bob.ts` may be helper programs. */
+  readonly hasOwnWork: boolean;
+  /** Its name and layout are those of a class, so an entry that fits nobody on the roster is a stranger's. */
+  readonly isClassLayout: boolean;
+}
+
+/** A folder or archive that was split because its entries are named for learners. */
+export interface SplitFolder {
+  readonly name: string;
+  readonly entries: readonly string[];
+}
+
+/**
+ * Where a folder or archive is, which decides whether guessed names are enough to split it.
+ * - `named`: the teacher named it on the command line.
+ * - `wrapper`: the teacher's folder holds no other work, so this is probably the same class.
+ * - `inner`: it is one submission among others, or one part of the class.
+ */
+export type FolderPlace = "named" | "wrapper" | "inner";
+
 /** The exercises and the roster, which help to interpret file names. */
 export interface NameHints {
   /** The ids of all the course's exercises. */
@@ -87,32 +116,32 @@ export const guessLayout = (name: string): LayoutGuess =>
     ? "nested"
     : "learner";
 
-/**
- * The learners in a folder or archive. A single learner is named `name`.
- * @param isTeachers whether the teacher named it on the command line, so that guessed names are enough to split it
- */
+/** The learners in a folder or archive. A single learner is named `name`. */
 export async function learnersIn(
   source: FolderSource,
   name: string,
   outerHints: NameHints,
   outerGuess: LayoutGuess,
-  isTeachers = false,
+  place: FolderPlace,
 ): Promise<Learners> {
   const hints = hintsWithin(name, outerHints);
-  const isWholeClass = isTeachers && outerGuess === "class";
+  const isWholeClass = place === "named" && outerGuess === "class";
   const guess = !isWholeClass && hints.isAssigned?.(name) === true ? "learner" : outerGuess;
   const items = await source("");
   if (isCourseCopy(items))
     return { learners: [{ name, listing: await listRecursively(source), remarks: [] }], remarks: [] };
   const children = await Promise.all(items.map((item) => childOf(item, source)));
-  const learnersInChild = (child: Child, childGuess: LayoutGuess, isWrapped = false): Promise<Learners> =>
-    learnersIn((folder) => source(joinPath(child.name, folder)), child.name, hints, childGuess, isWrapped);
+  const placeOf = (child: Child): FolderPlace => {
+    const isAlone = children.every((other) => other === child || (!other.isFolder && fileKind(other.name) === "other"));
+    return place === "inner" || !isAlone ? "inner" : child.name === name ? place : "wrapper";
+  };
+  const learnersInChild = (child: Child, childGuess: LayoutGuess): Promise<Learners> =>
+    learnersIn((folder) => source(joinPath(child.name, folder)), child.name, hints, childGuess, placeOf(child));
   const [onlyChild] = children;
   if (onlyChild?.isFolder && children.length === 1) {
     const sameNameGuess = isClassName(name) ? guess : "nested";
     const childGuess = onlyChild.name === name ? sameNameGuess : guessLayout(onlyChild.name);
-    const isWrapped = isTeachers && onlyChild.name === name;
-    const inner = await learnersInChild(onlyChild, guess === "learner" ? "learner" : childGuess, isWrapped);
+    const inner = await learnersInChild(onlyChild, guess === "learner" ? "learner" : childGuess);
     // Kept whole, this would be the submission `name`, so that is the name for corrections.csv.
     const renamed = (split: SplitFolder): SplitFolder =>
       split.name === onlyChild.name && !isWholeClass ? { ...split, name } : split;
@@ -160,8 +189,10 @@ export async function learnersIn(
   const hasClassEntries = guess !== "learner" && isClass(children, hints, "nested");
   const isClassLayout = hasClassEntries && guessLayout(name) === "nested";
   const evidence = await hints.evidenceOf(split.learners, { hasOwnWork, isClassLayout });
-  if (isTeachers) return evidence === "same exercise" || evidence === "none" ? split : withWarning;
+  if (place === "named") return evidence === "same exercise" || evidence === "none" ? split : withWarning;
   if (evidence === "same exercise" || evidence === "certain names") return withWarning;
+  const isTeamName = /team|group|gruppe/i.test(name);
+  if (evidence === "guessed names" && place === "wrapper" && !hasOwnWork && !isTeamName) return withWarning;
   // Without names from the roster, the layout decides: `homework/` with several archives is a class.
   if (evidence === "none" && hasClassEntries) return split;
   return { learners: [evidence === "none" ? whole : { ...whole, namedEntries: entries }], remarks: [] };

@@ -9,12 +9,12 @@ import { abbreviateList, answeredAmong, submissionOf } from "./answers";
 import type { Submission } from "./answers";
 import { archiveSource } from "./archive";
 import type { Candidate, ProgramCache } from "./choose";
-import { evidenceOf, keptWholeWarning, splitWarning, type NameMatch, type SplitFolder } from "./class-evidence";
+import { evidenceOf, keptWholeWarning, splitWarning, type NameMatch } from "./class-evidence";
 import { readRequiredExports } from "./match-by-exports";
 import { gatherFiles } from "./gather";
 import type { GatheredFiles, GatherContext } from "./gather";
 import { guessLayout, hasKnownOwners, isClassName, learnersIn, learnersOfFiles } from "./learners";
-import type { LayoutGuess, Learner, Learners, NameHints } from "./learners";
+import type { FolderPlace, LayoutGuess, Learner, Learners, NameHints, SplitFolder } from "./learners";
 import { fileItem, folderSource, limits, listRecursively, describeReadError, withoutJunk } from "./listing";
 import type { FolderEntry } from "./listing";
 import { fileKind, foldedName, stemOf } from "./names";
@@ -81,11 +81,12 @@ export async function readSubmissions(paths: readonly string[], course: Course):
   for (const learner of learners) {
     const guess = learners.length === 1 ? guessLayout(learner.name) : "learner";
     const isClass = isClassName(learner.name) && !hasKnownOwners(learner.name, context);
-    const isTeachers = learners.length === 1 && paths.some((path) => basename(path) === learner.listing.files[0]?.path);
+    const isNamed = paths.some((path) => basename(path) === learner.listing.files[0]?.path);
+    const place = learners.length > 1 ? "inner" : isNamed ? "named" : "wrapper";
     const contents: Learners =
       course.oneLearner === true
         ? { learners: [learner], remarks: [] }
-        : await expandSoleArchive(learner, context, isClass ? "class" : guess, isTeachers);
+        : await expandSoleArchive(learner, context, isClass ? "class" : guess, place);
     classRemarks.push(...(contents.splits ?? []).map(splitWarning), ...contents.remarks);
     for (const { namedEntries: entries, ...entry } of contents.learners) {
       if (entries !== undefined) classRemarks.push(keptWholeWarning({ name: entry.name, entries }));
@@ -139,7 +140,7 @@ async function learnersAt(paths: readonly string[], context: GatherContext): Pro
     }
     const source = withoutJunk(folderSource(path), junkCounts);
     // A sole folder is probably a whole class; one of several is "perhaps" a class, or else one learner's.
-    const contents = await learnersIn(source, name, context, paths.length === 1 ? "class" : "perhaps", true).catch(
+    const contents = await learnersIn(source, name, context, paths.length === 1 ? "class" : "perhaps", "named").catch(
       (error: unknown): Learners => ({
         learners: [unreadableSubmission(name, "", error)],
         remarks: [],
@@ -157,7 +158,7 @@ async function expandSoleArchive(
   learner: Learner,
   context: GatherContext,
   guess: LayoutGuess,
-  isTeachers: boolean,
+  place: FolderPlace,
 ): Promise<Learners> {
   const { name, listing, remarks, handedIn, ...otherMetadata } = learner;
   const [onlyFile] = listing.files;
@@ -166,7 +167,7 @@ async function expandSoleArchive(
   try {
     const { bytes, modified } = await onlyFile.open(limits.archiveBytes);
     const source = withoutJunk(await archiveSource(bytes), context.junkCounts);
-    const contents = await learnersIn(source, name, context, guess, isTeachers);
+    const contents = await learnersIn(source, name, context, guess, place);
     // Without a submission time from the platform, the timestamps inside the learner's archive are used.
     // `handedIn` is that submission time (null if the platform gives none); `downloaded` is the time of the download.
     const time = typeof handedIn === "number" ? { handedIn } : handedIn === null ? { downloaded: modified } : {};

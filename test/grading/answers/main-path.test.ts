@@ -104,7 +104,7 @@ test("watch mode keeps the main path's total, and judges a deeper exercise once 
     await shows("01-a/deeper  not started");
     for (const name of ["repair", "deeper"]) write(root, { [`exercises/01-a/${name}.ts`]: Buffer.from("right") });
     await shows("Main path: 2 of 2 exercises passed, 24 of 24 points");
-    await shows("12 of 12 points  01-a/deeper");
+    await shows("12 of 12 points  exercises/01-a/deeper.ts");
   } finally {
     interrupt();
     await ended;

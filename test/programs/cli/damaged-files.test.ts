@@ -91,6 +91,15 @@ describe("a file that cannot be read", () => {
     ]);
   });
 
+  test("an entry that cannot be read is named, and backed up before it is dropped", async () => {
+    const { type, write, read } = course();
+    const text = '{ "chapters": { "02-eight-fallacies": 5 } }';
+    write(".distlab/progress.json", text);
+    const { error } = await type("next", "01");
+    expect(error).toContain('progress.json cannot be read completely. The entry "02-eight-fallacies" does not');
+    expect(read(/record is in (\S+)/.exec(error)![1]!)).toBe(text);
+  });
+
   test("a byte order mark does no harm", async () => {
     const { type, write } = course();
     write(".distlab/exercises.json", `\uFEFF{ "${chapter}/availability": { "best": 3 } }`);

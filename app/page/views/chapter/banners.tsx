@@ -3,7 +3,7 @@ import type { ComponentChildren, JSX } from "preact";
 import type { OpenChapter } from "../../state/chapter/chapter";
 import { PreviousPortBanner } from "../common/previous-port-banner";
 import { homeAddress } from "../../state/navigation/address";
-import { FileWarnings } from "../common/file-warnings";
+import { FileWarnings, warningAbout } from "../common/file-warnings";
 import { Icon } from "../common/icons";
 import { hasUnsavedRecords } from "../../state/saving/unsaved-records";
 import { whileWorking } from "../common/busy-button";
@@ -99,7 +99,7 @@ export function Banners({ chapter }: { chapter: OpenChapter }): JSX.Element {
   return (
     <div class="banners">
       <PreviousPortBanner />
-      <FileWarnings />
+      <FileWarnings except={typeof chapter.loading.value === "object" ? warningAbout(chapter.id) : undefined} />
       <KernelBanner chapter={chapter} />
       <SaveBanner chapter={chapter} />
       {hasUnsavedRecords.value ? (

@@ -13,6 +13,7 @@ import { isOnEveningRoute } from "../../state/course/evening-tour-progress";
 import { presenting } from "../../state/navigation/presenting";
 import { addressOf, homeAddress } from "../../state/navigation/route";
 import { useScrollToRoute, useSaveScrollPosition } from "./scroll-position";
+import { warningAbout } from "../common/file-warnings";
 import { Banners } from "./banners";
 import { InsertCellButtons } from "../cell/cell-frame";
 import { Deeper } from "./deeper-section";
@@ -199,7 +200,7 @@ export function ChapterView({ id, onMenu }: { id: string; onMenu: () => void }):
         {typeof loading === "object" ? (
           <div class="banner banner-bad" role="alert">
             <p>
-              <strong>This chapter cannot be opened:</strong> {loading.failed}
+              <strong>This chapter cannot be opened:</strong> {warningAbout(id) ?? loading.failed}
             </p>
             <a href={homeAddress}>Back to all chapters</a>
           </div>

@@ -8,7 +8,12 @@ import { Icon } from "./icons";
 
 const storedDismissals = (): StoredValue<readonly string[]> => new StoredValue(namespacedKey("dismissed-warnings"));
 
-export function FileWarnings(): JSX.Element {
+/** The warning about a notebook or the reader's copy of it, if there is one. */
+export const warningAbout = (id: string): string | undefined =>
+  currentCourse.value?.map.warnings?.find((warning) => warning.split(" ")[0]!.endsWith(`notebooks/${id}.ipynb`));
+
+/** @param except a warning that is shown elsewhere */
+export function FileWarnings({ except }: { readonly except?: string | undefined }): JSX.Element {
   const warnings = currentCourse.value?.map.warnings;
   // Null until the browser's storage is read, which a prerendered page cannot do.
   const [dismissed, setDismissed] = useState<readonly string[] | null>(null);
@@ -26,7 +31,8 @@ export function FileWarnings(): JSX.Element {
     storedDismissals().write(all);
     setDismissed(all);
   };
-  const shown = dismissed === null ? [] : (warnings ?? []).filter((warning) => !dismissed.includes(warning));
+  const shown =
+    dismissed === null ? [] : (warnings ?? []).filter((warning) => warning !== except && !dismissed.includes(warning));
   return (
     <>
       {shown.map((warning) => (

@@ -86,10 +86,18 @@ test("guessed names split the teacher's own folder and archive", async () => {
     expect(Object.values((await read(files, { paths })).answerCounts)).toEqual([1, 1]);
 });
 
+test("the only folder in the teacher's is the class, unless it is called a team", async () => {
+  const files = { ...within("one/all", byFirstNames), ...within("two/Team 3", byFirstNames) };
+  expect(Object.values((await read(files, { paths: ["one"] })).answerCounts)).toEqual([1, 1]);
+  expect((await read(files, { paths: ["two"] })).answerCounts).toEqual({ "Team 3": 2 });
+});
+
 test("generated teams and classes: no folder is divided, or left whole, without a warning", async () => {
   const property = fc.asyncProperty(
     innerFolders(),
     async ({ csv, folder, files, isTeam, isCertain, sharesExercise }) => {
+      // A number after an exercise's name is taken for a version, not for an id.
+      fc.pre(!/_\d+\.ts$/.test(files[0]!.path));
       const texts = Object.fromEntries(files.map(({ path, id }) => [path, answer(id)]));
       const { answerCounts, warnings } = await read(within(folder, texts), { csv });
       const isWhole = folder in answerCounts;

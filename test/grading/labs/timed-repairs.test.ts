@@ -1,0 +1,26 @@
+/** The repairs whose rules are about time: what their reports tell, and that a hint fits the run. */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { readMutant } from "../../../app/grade/mutants/read";
+import { sampledIf } from "../../support/sample";
+import { grading, root } from "../answers/both-ways";
+
+const [gateway, watchdog] = ["04-back-pressure/busy-for-nobody", "06-failure-detection/eager-watchdog"];
+
+const cases = [
+  [gateway, "stub", /works again; \d+ jobs are in its queue.* Hint: The engine does some jobs twice/],
+  [gateway, "average-with-stall", /stalls for a day.* last 2 s: none.* Hint: The engine works, but gets no jobs/],
+  [gateway, "imports-take-turns", /\d+ for the script.* Hint: The script can wait/],
+  [watchdog, "stub", /5 s into a start that takes 12 s.* Hint: Each restart throws away a start/],
+  [watchdog, "grows-in-one-leap", /10 s into a start that takes 10\.2 s.* Hint: A slow start and a stuck start/],
+  [watchdog, "gives-up", /still answers `ping`.* Hint: The network works again/],
+  [watchdog, "reset-when-blind", /1\.5 s in every 5\.5 s.* Hint: The blackouts keep coming back/],
+] as const;
+
+for (const [id, name, cause] of cases)
+  test(`${id}: the report on ${name} shows the cause`, sampledIf(id === watchdog && name === "stub"), async () => {
+    const source =
+      name === "stub" ? readFileSync(grading.exerciseFiles(root, id).stub, "utf8") : readMutant(root, id, name).source;
+    const result = await grading.checkFile({ root, id, source, types: false, drawings: "none" });
+    expect(grading.explainResult(result).replaceAll(/\s+/g, " ")).toMatch(cause);
+  });

@@ -71,7 +71,7 @@ const stops: readonly TourStop[] = [
     opening:
       "A retry makes up for a lost message, but not for a machine that has crashed. Then a standby, a second machine with a copy of the data, must take over, and something has to decide when. Bob's bank has this problem too, with its servers A and B.",
     minutes: 10,
-    endHeading: "What a timeout costs",
+    endHeading: "The standby takes over",
   },
   {
     id: "backup",

@@ -8,6 +8,63 @@ export const edits: Edit[] = [
     replace: [["slider(940,", "slider(640,"]],
     shows: /B pauses, [^]*no\s+false\s+alarm/,
   },
+  {
+    invited: "fenced-explained",
+    cell: "switches-off",
+    replace: [["suspect(state, out) {", "suspect(state, out) {\n    state.isPrimary = true;"]],
+    run: "fenced",
+    shows: /switches B off first +✓[^✓✗]+✗ €200 +✓/,
+  },
+  // Each rule of the failover is needed for some fault.
+  {
+    invited: "harmless",
+    cell: "switches-off",
+    replace: [["state.isPrimary = true;", ""]],
+    run: "fenced",
+    shows: /switches B off first +✗ €0 /,
+  },
+  {
+    invited: "standby",
+    cell: "takes-over",
+    replace: [["!state.isPrimary || ", ""]],
+    run: "fenced",
+    shows: /switches B off first +✓[^✓✗]+✗ €200/,
+  },
+  {
+    invited: "standby",
+    cell: "takes-over",
+    replace: [['out.send(state.peer, { kind: "Balance", euros: state.balance });', ""]],
+    run: "fenced",
+    shows: /switches B off first +✓[^✓✗]+✗ €200/,
+  },
+  {
+    invited: "standby",
+    cell: "takes-over",
+    replace: [["state.balance -= euros;", ""]],
+    run: "cash-figure",
+    shows: /gets €600/,
+  },
+  // A right rewrite keeps its ticks, and so do other savings.
+  {
+    invited: "harmless",
+    cell: "switches-off",
+    replace: [
+      [
+        'out.send("switch", { kind: "SwitchOff" });',
+        'if (!state.isPrimary) out.send("switch", { kind: "SwitchOff" });',
+      ],
+      ["state.isPrimary = true;", 'state.isPrimary = true;\n    console.log("A takes over");'],
+    ],
+    run: "fenced",
+    shows: /A takes over\n[^]*switches B off first( +✓[^✓✗]+){3}$/,
+  },
+  {
+    invited: "withdrawal",
+    cell: "failover-machines",
+    replace: [["savings = 100", "savings = 250"]],
+    run: "fenced",
+    shows: /switches B off first( +✓ €250[^✓✗]+){3}$/,
+  },
   // The summary's checks catch a broken mechanism.
   {
     invited: "summary-text",

@@ -241,7 +241,7 @@ function restartsIn(roles: Roles): Run[] {
       yield* director.serve(1, director.calls(middle));
       yield* director.restart(middle);
     }),
-    // The other server restarts between two patients, and may use a name for a request again.
+    // Ann's server restarts between two patients, and may use the name of a request again.
     restartBetween(roles, [one, one], function* (director) {
       yield* director.serve(0);
       yield* director.restart(one);

@@ -3,12 +3,13 @@
  * The checker has no clocks, so true time is a service here, and the chapter's own functions run on top of it.
  */
 // @module-tag release
+import { readFileSync } from "node:fs";
 import { canAlwaysReach, explore, linearizable, sequential, service } from "distlab";
 import type { AnyProtocol, SequentialNode, Steps } from "distlab";
 import { transformSync } from "esbuild";
 import { beforeAll, expect, test } from "vitest";
+import { readNotebook } from "../../../app/notebook/notebook";
 import { evaluate } from "../../support/evaluate";
-import { codeOf } from "../narration/shown";
 
 type Now = () => Steps<number>;
 type Clock = (node: SequentialNode, errorMs: number) => Steps<number>;
@@ -31,9 +32,12 @@ interface Section {
 
 let section: Section;
 beforeAll(() => {
-  const { code } = transformSync(codeOf("20-capstone", "commit-wait"), { loader: "ts" });
+  const text = readFileSync(new URL("../../../notebooks/20-capstone.ipynb", import.meta.url), "utf8");
+  const needed = ["two-shards", "audited-bank", "clerks", "snapshot", "snapshot-waits", "commit-wait"];
+  const sources = readNotebook(JSON.parse(text)).cells.flatMap(({ id, source }) => (needed.includes(id) ? source : []));
+  const { code } = transformSync(sources.join("\n").replace(/^import .*/gm, ""), { loader: "ts" });
   const names = "pay, audit, lockBoth, decideAndFinish, accountOf, shardWith, readAt, readAtOrWait, localClock";
-  section = evaluate(`${code}\nreturn { ${names}, waitingClock, others };`, { show() {} }) as Section;
+  section = evaluate(`${code}\nreturn { ${names}, waitingClock, others };`, { show() {}, tryAudits() {} }) as Section;
 });
 
 const trueTime = service({

@@ -109,7 +109,7 @@ export const edits: Edit[] = [
       [
         "await capstone()",
         `{
-      ...mine,
+      ...(await capstone()),
       parts: [{ exercise: "a shard", whose: "yours", score: "" }],
       bank: shardedBankWith({ bank: { finish: (account, id, end) => bankRules.finish(account, id, (account.lock?.amount ?? 0) > 0 ? "abort" : end) } }),
     }`,

@@ -227,6 +227,26 @@ const lateReplies = (server: string, other: string): Incident<Asked> => ({
   },
 });
 
+/** A list has heard of all slots but Ann's. Others book, the server may restart, and a second list is asked for. */
+function halfDoneList(server: string, other: string, restarts: boolean): Incident<Asked> {
+  const visits = [
+    ...at(server, ann, list),
+    ...at(other, book("Cy", 13, 2, 2), book("Di", 17, 2, 2)),
+    ...at(server, list),
+  ];
+  return {
+    visits,
+    operator: operators(annToEast),
+    *script(director) {
+      yield* director.serve(0);
+      yield* beginMove(director, visits, 0);
+      for (const client of [1, 2, 3]) yield* director.serve(client, undefined, 1);
+      if (restarts) yield* restartNow(director, server);
+      yield* director.serve(4, undefined, 1);
+    },
+  };
+}
+
 /** Each slot in turn has no owner while a list is made. */
 function everySlot(server: string): Incident<Asked> {
   const visits = [allAt(server, ...crowd), ...at(server, ...allSlots.map(() => list))];
@@ -400,6 +420,7 @@ export const otherIncidents = {
   "requests overlap at one server": atEach((server, other) => [
     ...[book("Cy", 12, 4, 4), guests(4)].map((one) => undecided(server, other, one)),
     lateReplies(server, other),
+    ...[false, true].map((restarts) => halfDoneList(server, other, restarts)),
     duringMove(server, [list, guests(2, "Park"), book("Cy", 14, 2, 2), taken, guests(4), list], "no owner"),
   ]),
   "an ordinary day": [1, 2, 3, 4, 5, 6, 7, 8].map(ordinaryDay),

@@ -24,6 +24,12 @@ export const edits: Edit[] = [
     shows: /linearizable as a register +✗/,
   },
   {
+    invited: "abd-rounds",
+    cell: "ask-first",
+    replace: [["node.first(2,", "node.first(1,"]],
+    shows: /linearizable as a register +✗/,
+  },
+  {
     invited: "retry-explained",
     cell: "retry-higher",
     replace: [["version + 1", "version"]],

@@ -79,4 +79,12 @@ export const edits: Edit[] = [
     replace: [["orderCount = 3", "orderCount = 4"]],
     shows: /^count: 4 +✓/m,
   },
+  // Right code gets no cross with another number of orders.
+  {
+    invited: "summary-text",
+    cell: "shop",
+    replace: [["ordersInLog = 12", "ordersInLog = 8"]],
+    run: "one-transaction",
+    shows: /^[^✗]*the count ends at 8[^✗]*$/,
+  },
 ];

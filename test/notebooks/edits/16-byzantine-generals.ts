@@ -68,7 +68,10 @@ export const edits: Edit[] = [
   ofCommitStep([[commitWait, commitWait.replace("server.quorum", "2")]], paidTwice),
   ofCommitStep([[prepareWait, `server.tellAll("Commit", request); ${prepareWait}`]], paidTwice),
   ofCommitStep([['server.tellAll("Commit", request);', ""]], /✗ B, C and D execute nothing/),
-  ofSummary([["votesNeeded = 3", "votesNeeded = 2"]], /^the primary proposes twice +✗ B and C are prepared for different/m),
+  ofSummary(
+    [["votesNeeded = 3", "votesNeeded = 2"]],
+    /^the primary proposes twice +✗ B and C are prepared for different/m,
+  ),
   ofSummary([["votesNeeded = 3", "votesNeeded = 4"]], /^another server lies +✗/m),
   ofSummary(
     [['count("Commit") >= votesNeeded', 'count("Commit") >= 2']],

@@ -42,7 +42,7 @@ export const edits: Edit[] = [
     cell: "takes-over",
     replace: [["state.balance -= euros;", ""]],
     run: "cash-figure",
-    shows: /gets €600/,
+    shows: /gets €500/,
   },
   // A right rewrite keeps its ticks, and so do other savings.
   {

@@ -13,6 +13,7 @@ import {
 } from "../../../app/page/model/lesson-plans";
 import { plansPaths, withCurrentPlans } from "../../../app/author/update-lesson-plans";
 import { CourseReader } from "../../../app/course/read-contents";
+import { routeOf, totalMinutesOf } from "../../../app/course/route";
 import { mainPathOf } from "../../../app/notebook/going-deeper-sections";
 import { readNotebook } from "../../../app/notebook/notebook";
 import { presentationStepsOf, type PresentationStep } from "../../../app/page/model/presentation-steps";
@@ -36,6 +37,13 @@ test("the plans' times and main exercises follow from the chapters (npm run auth
   expect(emptied).toContain("about 0 hours to read, and about 0");
   expect(emptied).toContain("take 0 hours on the first day and 0 on the second");
   expect(weekRows.filter((row) => emptied.includes(row.join(" | ")))).toEqual([]);
+});
+
+test("the main path takes at most 40 hours, with its exercises", async () => {
+  const chapters = await new CourseReader({ course: root, learner: root }, "overview").chapters();
+  const route = routeOf(chapters);
+  expect(route).toHaveLength(20);
+  expect(totalMinutesOf(route).withExercises).toBeLessThanOrEqual(40 * 60);
 });
 
 test.each([

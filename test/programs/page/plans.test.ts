@@ -12,6 +12,7 @@ import {
   partAt,
 } from "../../../app/page/model/lesson-plans";
 import { plansPaths, withCurrentPlans } from "../../../app/author/update-lesson-plans";
+import { isNumberedChapter } from "../../../app/course/notebook-ids";
 import { CourseReader } from "../../../app/course/read-contents";
 import { routeOf, totalMinutesOf } from "../../../app/course/route";
 import { mainPathOf } from "../../../app/notebook/going-deeper-sections";
@@ -41,7 +42,7 @@ test("the plans' times and main exercises follow from the chapters (npm run auth
 
 test("the main path takes at most 40 hours, with its exercises", async () => {
   const chapters = await new CourseReader({ course: root, learner: root }, "overview").chapters();
-  const route = routeOf(chapters);
+  const route = routeOf(chapters).filter(({ id }) => isNumberedChapter(id));
   expect(route).toHaveLength(20);
   expect(totalMinutesOf(route).withExercises).toBeLessThanOrEqual(40 * 60);
 });

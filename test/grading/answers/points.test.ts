@@ -123,6 +123,9 @@ test("the capstone takes an answer with all points, or else the solution, or els
 test("the capstone marks an answer whose check did not finish, and runs two judges at a time", async () => {
   const root = handedIn({});
   vi.spyOn(loader, "courseRoot").mockReturnValue(root);
+  vi.spyOn(graderParts(), "answerModule").mockResolvedValue({});
+  // Scores are remembered by path, so these answers need paths of their own.
+  vi.spyOn(loader, "learnersAnswer").mockImplementation((_course, id) => join(root, `${id}.ts`));
   let [running, most] = [0, 0];
   vi.spyOn(checker, "checkFile").mockImplementation(async ({ id }) => {
     most = Math.max(most, ++running);

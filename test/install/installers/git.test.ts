@@ -18,7 +18,7 @@ test("the course from a git URL: npm builds it, and programs still find the libr
 });
 
 test("the course from a git URL, through npx", () => {
-  expectCourseWorks(temporaryFolder(), "npx", "--yes", option, `--allow-scripts=${url}`, url);
+  expectCourseWorks(temporaryFolder(), "npx", "--yes", option, url);
 });
 
 test("the course from a git URL, through yarn 1 that npx has started", () => {

@@ -197,14 +197,10 @@ export function shardStory(
     ];
   }
   const newestAt = (step: LabStep): number => (step.state("controller") as Controller | null)?.newest ?? 0;
-  // A shard that never arrives was last seen here, even if an earlier handover had the same notes.
-  const lastHandover = steps.findLast(
-    ({ kind, node, from = "", before, after }) =>
-      kind === "deliver" &&
-      groups.includes(node) &&
-      groups.includes(from) &&
-      changesTo(about, before, after).length > 0,
-  );
+  // A shard that never arrives was last seen in one of these steps, even if an earlier handover had the same notes.
+  const isHandover = ({ kind, from = "", before, after }: LabStep): boolean =>
+    kind === "deliver" && groups.includes(from) && changesTo(about, before, after).length > 0;
+  const lastHandovers = groups.map((group) => steps.findLast((step) => step.node === group && isHandover(step)));
   const disk = rule === rules.deleted ? diskStory(steps, maps.at(-1)![about]!) : undefined;
   return {
     subject: `shard ${about}`,
@@ -215,7 +211,7 @@ export function shardStory(
       if (groups.includes(step.node)) {
         const changes = changesTo(about, step.before, step.after)
           .slice(0, 2)
-          .map((note) => ({ ...note, isKey: rule === rules.answer && step === lastHandover }));
+          .map((note) => ({ ...note, isKey: rule === rules.answer && lastHandovers.includes(step) }));
         return [...changes, ...groupNotes(step), ...[disk?.notes.get(step) ?? []].flat()];
       }
       if (step.node !== "controller" || step.kind !== "timer") return [];

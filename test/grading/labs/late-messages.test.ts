@@ -27,7 +27,7 @@ test.each([
     "obeys an old append of its current leader",
     changed(solutionText(), [ignoreOld, "if (message.term < state.term && from !== state.leader) return;"]),
     3,
-    /old entries arrive/,
+    /elected again after/,
   ],
   ["drops later entries for a snapshot", mutant("install-drops-later-entries"), 5, /snapshot arrives after later/],
   ["counts the read round of an earlier term", mutant("read-round-of-earlier-term"), 6, /old reads arrive/],
@@ -92,7 +92,8 @@ test.each([
 test("a late acknowledgement that deletes a shard is shown", { tags: "release" }, async () => {
   const { source, caughtBy } = readMutant(root, shards, "late-ack-deletes-next-copy");
   const { frames } = (await failureOf(shards, source, caughtBy)).evidence!.storyboard!;
-  expect(frames.find(({ rank }) => rank === 0)!.title).toMatch(/^A gets "taken" from B/);
+  const lastAtA = frames.findLast(({ node, rank }) => node === "A" && rank! < 2);
+  expect(lastAtA!.title).toMatch(/^A gets "taken" from B/);
 });
 
 test("a broadcast that misses only the score for characters gets a hint about size", { tags: "release" }, async () => {

@@ -53,7 +53,9 @@ export function* entriesOfEarlierEpoch(director: Director): Steps {
   director.heal([leader], [follower]);
   director.cut(clients, director.others(leader));
   for (let count = 0; count < 4; count++) {
-    director.alter([leader], [follower], 16, { latencyMs: arrivalMs - director.nowMs });
+    director.alter([leader], [follower], 18, { latencyMs: arrivalMs - director.nowMs });
+    // The fault must have begun when the write arrives.
+    yield* director.wait(1);
     yield* write(director, leader);
   }
   yield* delayFor(director, leader, follower, 100, arrivalMs);

@@ -1,4 +1,4 @@
-/** Prints the type errors of a user's file for `distlab explore` and `seeds`. Only the compiler finds a misspelt field. */
+/** Prints the type errors of a user's file for `explore` and `seeds`. Only the compiler finds a misspelt field. */
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { grading } from "distlab";

@@ -80,9 +80,9 @@ export function* answerBeforeSnapshot(director: Director): Steps {
 }
 
 /**
- * A follower misses a batch of writes, and its refusal is delayed. It gets two more batches, and the leader compacts all
- * but the last. The refusal then makes the leader send that snapshot, which arrives after the leader has counted the
- * follower's copy of the last batch.
+ * A follower misses a batch of writes, and its refusal is delayed. It gets two more batches, and the leader compacts
+ * all but the last. The refusal then makes the leader send that snapshot, which arrives after the leader has counted
+ * the follower's copy of the last batch.
  */
 export function* snapshotAfterEntries(director: Director): Steps {
   const { random, servers, clients } = director;

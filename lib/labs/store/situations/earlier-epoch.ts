@@ -78,6 +78,8 @@ export function* entriesOfEarlierEpoch(director: Director): Steps {
   director.heal([leader], [follower]);
   yield* director.wait(delayStepMs + 20);
   if (random.chance(0.3)) return yield* healAndCheckLiveness(director);
+  // A leader that is only cut off could give stale reads, which are another stage's subject.
+  director.crash(leader);
   yield* cutPower(director, director.others(leader));
   yield* healAndCheckLiveness(director, [leader]);
 }

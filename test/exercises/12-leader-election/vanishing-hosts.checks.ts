@@ -71,7 +71,7 @@ function hintFor(rule: string, moves: Moves, about?: Data): string | undefined {
   const read = callsOf(leadingTo(moves, write), "read").at(-1);
   const epoch = fieldOf(write, "epoch");
   if (read?.result === null) return "The read was refused, and a write followed. Where does its list come from?";
-  if (Array.isArray(read?.result) && read.result.includes(about))
+  if ((read?.result as Data[] | undefined)?.includes(about!))
     return `The read had returned ${about}. Where does the list of the write come from?`;
   if (epoch === undefined)
     return "The harmful write arrived after another one had changed the file. Can anything that a server checks, or any length of lease, rule that out? Which node could?";

@@ -52,8 +52,10 @@ export async function evidenceOf(
   { hasOwnWork, isClassLayout }: FolderLayout,
   sources: EvidenceSources,
 ): Promise<ClassEvidence> {
-  const { matchOf, exercises = [] } = sources;
-  const matches = learners.map(({ name, namedEntries }): NameMatch => {
+  const { matchOf, exercises = [], context } = sources;
+  const matches = learners.map((learner): NameMatch => {
+    const { name, namedEntries } = learner;
+    if (context.isAssigned?.(name) === true) return { people: [learner], isCertain: true };
     if (namedEntries === undefined) return matchOf(name);
     return { people: [...new Set(namedEntries.flatMap((entry) => matchOf(entry).people))], isCertain: false };
   });

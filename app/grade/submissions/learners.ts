@@ -54,7 +54,7 @@ export type LayoutGuess = "class" | "perhaps" | "nested" | "learner";
 /**
  * What shows that a folder's entries are separate submissions:
  * - `same exercise`: two owners answer the same exercise.
- * - `certain names`: two entries have the full name, id or login of different owners.
+ * - `certain names`: two entries have the full name, id or login of different owners, or a row in corrections.csv.
  * - `guessed names`: the entries fit different owners, and nothing more.
  * - `none`: they do not even do that.
  */
@@ -181,7 +181,7 @@ export async function learnersIn(
   if (!isClass(children, hints, guess) && !isClassByOwners(children, hints)) return { learners: [whole], remarks: [] };
   const split = await splitClass(children);
   const hasDownload = split.learners.some(({ handedIn }) => handedIn !== undefined);
-  if (hints.evidenceOf === undefined || isWholeClass || isClassName(name) || hasDownload) return split;
+  if (hints.evidenceOf === undefined || isWholeClass || hasDownload) return split;
 
   const entries = split.learners.flatMap((learner) => learner.namedEntries ?? learner.name);
   const withWarning = { ...split, splits: [{ name, entries }, ...(split.splits ?? [])] };
@@ -189,7 +189,9 @@ export async function learnersIn(
   const hasClassEntries = guess !== "learner" && isClass(children, hints, "nested");
   const isClassLayout = hasClassEntries && guessLayout(name) === "nested";
   const evidence = await hints.evidenceOf(split.learners, { hasOwnWork, isClassLayout });
-  if (place === "named") return evidence === "same exercise" || evidence === "none" ? split : withWarning;
+  // One archive among the submissions may be a team's, even if it wraps its work in `submissions/`.
+  const isTeachers = place === "named" || (isClassName(name) && (guess !== "learner" || place === "wrapper"));
+  if (isTeachers) return evidence === "same exercise" || evidence === "none" ? split : withWarning;
   if (evidence === "same exercise" || evidence === "certain names") return withWarning;
   const isTeamName = /team|group|gruppe/i.test(name);
   if (evidence === "guessed names" && place === "wrapper" && !hasOwnWork && !isTeamName) return withWarning;
@@ -307,10 +309,11 @@ function isClassByOwners(children: readonly Child[], hints: NameHints): boolean 
   const { ids, hasSeveralOwners } = hints;
   if (hasSeveralOwners === undefined) return false;
   if (children.some((child) => isNamedForExercise(child, ids)) && !isClass(children, hints, "class")) return false;
-  return (
-    hasSeveralOwners(possibleOwnerNames(combineListings(children), ids)) ||
-    children.some((child) => holdsSeveralOwners(child, hints))
-  );
+  const names = possibleOwnerNames(combineListings(children), ids);
+  if (hasSeveralOwners(names) || children.some((child) => holdsSeveralOwners(child, hints))) return true;
+  // A class stays a class once corrections.csv says whose its teams' folders are.
+  const hasTeam = children.some((child) => holdsSeveralOwners(child, { ...hints, isAssigned: undefined }));
+  return hasTeam && names.filter((name) => hasKnownOwners(name, hints)).length > 1;
 }
 
 /** Treats each folder and file as a learner's, except stray files, which get a remark. */

@@ -17,7 +17,7 @@ const classList = "name,login\nAda Lovelace,al1\nHorst Meier,hm2\nEva Horn,eh3\n
 async function read(files: Files, { csv = classList, assigned = "", exercises = ids, paths = [""] } = {}) {
   const hints = layoutHintsOf(readRoster(Buffer.from(csv)).people, exercises);
   const folder = handedIn({ "Eva Horn/availability.ts": answer(first), ...files });
-  const course = { root, ids, exercises, ...hints, isAssigned: (name: string) => name === assigned };
+  const course = { root, ids, exercises, ...hints, isAssigned: (name: string) => assigned.split(",").includes(name) };
   const { submissions, remarks } = await readSubmissions(
     paths.map((path) => join(folder, path)),
     course,
@@ -40,6 +40,7 @@ test.each<[string, Files]>([
   ["folders", within("Team 3", divided("ada/availability.ts", "horst/vector-clock.ts"))],
   ["one full name", within("Team 3", divided("Ada Lovelace/availability.ts", "horst/vector-clock.ts"))],
   ["an archive", { "Team 3.zip": zipOf(within("work", byFirstNames)) }],
+  ["an archive with a folder named like a class", { "Team 3.zip": zipOf(within("Abgaben", byFirstNames)) }],
   [
     "folders with stubs",
     within("Team 3", {
@@ -78,6 +79,27 @@ test("a folder of teams is split into its teams", async () => {
   const others = divided("availability_eva.ts", "vector-clock_roth.ts");
   const files = { ...within("homework/Team 3", byFirstNames), ...within("homework/Team 4", others) };
   expect((await read(files)).answerCounts).toEqual({ "Team 3": 2, "Team 4": 2 });
+});
+
+test("an archive of teams is still split once corrections.csv has the teams", async () => {
+  const files = {
+    "week3.zip": zipOf({ ...within("Team 3", byFirstNames), "Bob Beck/availability.ts": answer(first) }),
+  };
+  for (const paths of [["week3.zip"], [""]])
+    expect((await read(files, { paths, assigned: "Team 3" })).answerCounts).toEqual({ "Team 3": 2, "Bob Beck": 1 });
+});
+
+test("rows in corrections.csv for two entries split a folder", async () => {
+  const files = within("Monday", divided("ada/availability.ts", "horst/vector-clock.ts"));
+  expect((await read(files, { assigned: "ada" })).answerCounts).toEqual({ Monday: 2 });
+  expect((await read(files, { assigned: "ada,horst" })).answerCounts).toEqual({ ada: 1, horst: 1 });
+});
+
+test("an inner folder named like a class is split by guessed names, with a warning", async () => {
+  expect(await read(within("submissions", byFirstNames))).toEqual({
+    answerCounts: { availability_ada: 1, "vector-clock_horst": 1 },
+    warnings: [expect.stringMatching(/^submissions was split/)],
+  });
 });
 
 test("guessed names split the teacher's own folder and archive", async () => {

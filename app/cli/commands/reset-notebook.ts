@@ -1,20 +1,25 @@
 /** The part of `distlab reset` that restores a chapter's notebook, and says what it was compared with. */
 import { existsSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { isInstalled } from "../../course/folders";
 import { Checkout } from "../../course/git";
 import { hasPage } from "../../course/notebook-ids";
+import { isSamePath } from "../../course/same-path";
 import { readManifest } from "../../work/disk/handout-files";
-import { resetChapter, type ChapterReset } from "../../work/disk/original-chapter";
+import { removeCopy, resetChapter, type ChapterReset } from "../../work/disk/original-chapter";
 import { describeVersion, findSource } from "../../work/disk/update/source";
 import { asArgument, courseFoldersOf, displayPath, type Context } from "../context";
 import { UsageError } from "../errors";
 
 /** Restores the course's file of a chapter, or removes the learner's copy. @returns whether there was an original */
 export function resetNotebookAt(context: Context, path: string): Promise<boolean> {
-  const [, copyFolder, chapter] = /(\.distlab\/notebooks\/)?([^/]+)\.ipynb$/.exec(path.replaceAll("\\", "/")) ?? [];
-  if (chapter === undefined || !(copyFolder || /(^|[\\/])notebooks[\\/][^\\/]+$|^[^\\/]+$/.test(path)))
-    throw new UsageError(`${path} is not a chapter's file, such as notebooks/05-two-generals.ipynb`);
+  const { cwd, root, learner } = context;
+  const given = path.replaceAll("\\", "/");
+  const [, copyFolder, chapter] = /(\.distlab\/notebooks\/)?([^/]+)\.ipynb$/.exec(given) ?? [];
+  const target = join(copyFolder ? learner : root, copyFolder ?? "notebooks", `${chapter}.ipynb`);
+  const starts = [cwd, root, learner, join(root, "notebooks")];
+  if (chapter === undefined || !starts.some((start) => isSamePath(resolve(start, given), target)))
+    throw new UsageError(`${path} is not a chapter's file in this course, such as notebooks/05-two-generals.ipynb`);
   return resetNotebook(context, chapter, copyFolder === undefined ? "file" : "copy");
 }
 
@@ -22,6 +27,11 @@ export function resetNotebookAt(context: Context, path: string): Promise<boolean
 export async function resetNotebook(context: Context, chapter: string, only?: "file" | "copy"): Promise<boolean> {
   const path = `notebooks/${chapter}.ipynb`;
   const result = await resetChapter(courseFoldersOf(context), `${chapter}.ipynb`, only);
+  const backup = result === null && only === "copy" && (await removeCopy(courseFoldersOf(context), `${chapter}.ipynb`));
+  if (backup) {
+    context.out.line(`${chapter}: your copy is removed; a backup is in ${displayPath(context, backup)}`);
+    return true;
+  }
   if (result === null && only !== undefined && !hasPage(chapter))
     throw new UsageError(`${path} is not a chapter of the course, so it has no original`);
   const [summary, ...details] =
@@ -60,13 +70,16 @@ async function describeReset(context: Context, path: string, result: ChapterRese
     typeof origin === "object"
       ? `commit ${await describeVersion(new Checkout(context.root), origin.commit)}`
       : `the ${origin}'s version`;
+  const precondition = isUnmerged ? " First finish what git has begun; git status says how." : "";
   const isRestored = backupPaths.length > 0 || file === "recreated";
   return [
     isRestored ? `the chapter is restored from ${original}${backupNote}` : `the chapter is the same as in ${original}`,
     ...(isUnmerged
       ? [`Git still lists the file as in conflict. To mark it as resolved: git add ${asArgument(path)}`]
       : []),
-    ...(differsFromSource ? [`That differs from the source's version. ${await howToGet(context, path)}`] : []),
+    ...(differsFromSource
+      ? [`That differs from the source's version.${precondition} ${await howToGet(context, path)}`]
+      : []),
   ];
 }
 

@@ -111,6 +111,22 @@ async function sourceFile(git: Checkout, path: string): Promise<Buffer | null | 
   return version === null ? undefined : git.fileAt(version, path);
 }
 
+/** Removes the learner's copy of a notebook that has no original. @returns its backup; null if there is no copy */
+export async function removeCopy(folders: CourseFolders, name: string): Promise<string | null> {
+  const copies = new ChapterCopies(folders);
+  let backupPath: string | null = null;
+  await withPathLock(folders.learner, async () => {
+    await replaceFile(folders.learner, relative(folders.learner, copies.pathOf(name)), {
+      content: null,
+      backupAs: `notebooks/${name}`,
+      isCourses: () => false,
+      ifEdited: () => ({ content: null, onBackup: (backup) => void (backupPath = backup) }),
+    });
+    await copies.removeBase(name);
+  });
+  return backupPath;
+}
+
 /**
  * Restores a chapter's original text, after backing up the reader's. Null if there is no original.
  * @param only restores just the course's file, or removes just the learner's copy

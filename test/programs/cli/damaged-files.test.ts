@@ -154,6 +154,23 @@ describe("reset of a chapter", () => {
     expect(read(path)).toBe(edited);
   });
 
+  test("removes a damaged copy of a chapter that the course no longer has, with a backup", async () => {
+    const { type, write, read } = course();
+    write(".distlab/notebooks/09-sharding.ipynb", "{");
+    const [, command = ""] = /npx distlab (reset \S+)/.exec((await type("list")).error) ?? [];
+    const [, backup = ""] = /a backup is in (\S+)/.exec((await type(...command.split(" "))).out) ?? [];
+    expect([read(backup), (await type("list")).error]).toEqual(["{", ""]);
+  });
+
+  test("refuses the path of a chapter in another folder", async () => {
+    const { root, type, write, git, commit, read } = course();
+    git("init");
+    commit();
+    write(path, edited);
+    expect([(await type("reset", `../old-folder/${path}`)).exitCode, read(path)]).toEqual([2, edited]);
+    expect([(await type("reset", join(root, path))).exitCode, read(path)]).toEqual([0, original]);
+  });
+
   test("takes a handout's version from where an update has left it", async () => {
     const { root, type, write, read } = course();
     write("handout.json", JSON.stringify({ files: { [path]: versionOf(Buffer.from(original)) } }));

@@ -40,7 +40,8 @@ process.env.DISTLAB_TEST_BUILD = args.includes("--coverage") ? "0" : "1";
 let status = 0;
 for (const selection of runs) {
   const vitest = [join(root, "node_modules/vitest/vitest.mjs"), "run", ...selection, ...defaultOptions(selection)];
-  status ||= spawnSync(process.execPath, vitest, { cwd: root, stdio: "inherit" }).status ?? 1;
+  const run = spawnSync(process.execPath, vitest, { cwd: root, stdio: "inherit" });
+  status ||= run.status ?? 1;
 }
 if (note !== undefined) console.error(note);
 process.exit(status);

@@ -104,7 +104,8 @@ function explainWrongReply(
     const hasTakenEffect = replies.some((reply) => reply.command === command || reply.value.includes(operation.value));
     return hasTakenEffect ? { command, times: lastReply.value.split(operation.value).length - 1 } : [];
   });
-  const [repeated, missing] = [writes.filter(({ times }) => times > 1), writes.filter(({ times }) => times === 0)];
+  const repeated = writes.filter(({ times }) => times > 1);
+  const missing = writes.filter(({ times }) => times === 0);
   const wrongWrite = repeated.length > 0 ? "repeated" : missing.length > 0 ? "missing" : undefined;
   const disputedCommands = ([repeated, missing, writes].find((group) => group.length > 0) ?? [])
     .slice(-2)

@@ -11,10 +11,12 @@ const cases = [
   [gateway, "stub", /works again; \d+ jobs are in its queue.* Hint: The engine does some jobs twice/],
   [gateway, "average-with-stall", /stalls for a day.* last 2 s: none.* Hint: The engine works, but gets no jobs/],
   [gateway, "imports-take-turns", /\d+ for the script.* Hint: The script can wait/],
+  [gateway, "import-waits-for-price", /has no customers.* gets no answer.* Hint: No message has reached the gateway/],
   [watchdog, "stub", /5 s into a start that takes 12 s.* Hint: Each restart throws away a start/],
   [watchdog, "grows-in-one-leap", /10 s into a start that takes 10\.2 s.* Hint: A slow start and a stuck start/],
   [watchdog, "gives-up", /still answers `ping`.* Hint: The network works again/],
   [watchdog, "reset-when-blind", /1\.5 s in every 5\.5 s.* Hint: The blackouts keep coming back/],
+  [watchdog, "start-clock-runs-in-blackout", /which had started.* Hint: The last restart came during the blackout/],
 ] as const;
 
 for (const [id, name, cause] of cases)

@@ -300,7 +300,10 @@ export const otherIncidents: { readonly [title: string]: readonly Run[] } = {
   "a server is cut off halfway": atEachCall(silence),
   "messages arrive twice": atEachCall(ownVoteGone).map(withDuplicates),
   "a server restarts": allRoles.flatMap(restartsIn),
-  "an old request meets a restart": atEachCall((roles, count) => overtaken(roles, count, 2, true)),
+  // After two rivals, the request's number is below the voter's last one. After one rival, it is that very number.
+  "an old request meets a restart": [2, 1].flatMap((rivals) =>
+    atEachCall((roles, count) => overtaken(roles, count, rivals, true)),
+  ),
   "slow links, and no faults": [{ visits: oneAtATime, latencyMs: slowestMs }, ...rotations.map(oneSlowLink)],
   // The judge replays a failed trial's other runs, and these are long if they fail. So each is a trial of its own.
   "two patients come at the same instant, and C is lost": inStep("AB", "C"),

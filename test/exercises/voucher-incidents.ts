@@ -92,6 +92,26 @@ const overtaken = (one: string, first: Asked, other: string, second: Asked): Run
 const staleBalance = (one: string, other: string, rest: Omit<Split, "during"> = {}): Run =>
   split(one, { ...rest, during: [...at(other, spend("coat")), ...at(one, balance())] });
 
+/**
+ * A balance at an old leader gets the index that the other server's balance has at the new one, and a purchase follows
+ * there. A mug makes up for the new leader's empty entry. A crash ends its handler, whose next `append` would show the
+ * whole log.
+ */
+const sameIndex = (one: string, other: string): Run => ({
+  visits: [...at(one, spend("mug")), ...at(other, balance(), spend("coat")), ...at(one, balance())],
+  operator: cutOf(one),
+  *script(director) {
+    const append = appends(director, one);
+    yield* director.serve(4);
+    if (yield* director.serve(0, append)) yield* director.wait(50);
+    director.keepWaiting(0);
+    yield* director.restart(one);
+    for (const client of [1, 2]) yield* director.serve(client);
+    if (yield* director.serve(3, append)) yield* director.wait(50);
+    for (const client of [5, 3]) yield* director.serve(client);
+  },
+});
+
 /** One of a request's calls takes longer than all timeouts and tries, and the other server pays before and meanwhile. */
 const silence = (one: string, other: string, request: Asked, count: number): Run => ({
   visits: [
@@ -159,11 +179,14 @@ export const otherIncidents: { readonly [title: string]: readonly Run[] } = {
   "a purchase is sent twice": bothWays((one, other) =>
     [spend("book"), spend("coat")].flatMap((request) => overtaken(one, request, other, request)),
   ),
-  "an old leader is asked for a balance": bothWays((one, other) =>
-    [[], at(one, balance()), at(other, balance()), [...at(one, balance()), ...at(other, balance(), balance())]].map(
-      (before) => staleBalance(one, other, { before }),
+  "an old leader is asked for a balance": [
+    ...bothWays((one, other) =>
+      [[], at(one, balance()), at(other, balance()), [...at(one, balance()), ...at(other, balance(), balance())]].map(
+        (before) => staleBalance(one, other, { before }),
+      ),
     ),
-  ),
+    ...bothWays((one, other) => [sameIndex(one, other)]),
+  ],
   "an old leader loses its entries": bothWays((one, other) =>
     [
       at(one, spend("coat")),

@@ -196,6 +196,35 @@ const overtaken = (service: "stock" | "pay"): LabTrial => ({
   },
 });
 
+/**
+ * Nobody crashes. A request is delayed until long after the cancellation, and its later repeats are lost, but an undo
+ * gets through. In every other run, all nodes also pause for ten minutes meanwhile, so that longer timeouts expire.
+ */
+const givenUp = (service: "stock" | "pay", kind: "reserve" | "charge"): LabTrial => ({
+  title: `an order is cancelled while every ${kind} is delayed or lost`,
+  runs: [2, 6],
+  scene(draw) {
+    const [cancelAfterMs, pausesAtMs] = [1400, 2500];
+    const pauseMs = Math.floor(draw.seed / 1000) % 2 === 0 ? 600_000 : 0;
+    const arrivesAtMs = 4500 + pauseMs;
+    return {
+      ...shop(draw, 5, 1, unfinished, { cancelAfterMs, refusedBy: null, doubts: { charge: [], refund: [] } }),
+      calmAtMs: arrivesAtMs + cancelAfterMs,
+      minMs: arrivesAtMs + cancelAfterMs,
+      faults(run) {
+        run.inject(linkFault(workers, service, { atMs: 0, untilMs: cancelAfterMs, latencyMs: arrivesAtMs }));
+        if (pauseMs > 0)
+          for (const node of run.nodes) run.inject(pause(node, { atMs: pausesAtMs, untilMs: pausesAtMs + pauseMs }));
+        run.afterStep(({ node, effects }) => {
+          if (!workers.includes(node) || run.nowMs < cancelAfterMs || run.nowMs > arrivesAtMs - 20) return;
+          if (effects.some((effect) => effect.kind === "send" && Object(effect.message).kind === kind))
+            run.inject(cutLinks([node], [service], { atMs: run.soonMs, healAtMs: run.nowMs + 16 }));
+        });
+      },
+    };
+  },
+});
+
 /** Each sort of request and reply arrives after its call was repeated or given up, and the order has gone on. */
 const lateMessages = (stage: number, runs: Runs, kinds: LabLongFaults["kinds"]): LabTrial => ({
   ...longFault(stage, runs, kinds),
@@ -295,6 +324,8 @@ export default grading.lab({
         overtaken("stock"),
         overtaken("pay"),
         lateMessages(5, [0, 70], ["busy", "late"]),
+        givenUp("stock", "reserve"),
+        givenUp("pay", "charge"),
       ],
     },
     {

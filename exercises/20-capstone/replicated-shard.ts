@@ -3,8 +3,8 @@
  *
  * A teller locks both accounts of a transfer, has its outcome decided, and then finishes it at both accounts. Write
  * these three commands. A transfer that commits must change each of its accounts exactly once, and no balance may
- * change before a commit or fall below 0. Every teller must learn the same outcome. Refuse a lock only when you must,
- * and let no finished transfer keep one.
+ * change before a commit or fall below 0. Every teller must learn the same outcome. Refuse a lock only when you must.
+ * Right after its `finish`, a transfer holds no lock on that account.
  *
  * Any command may come late or twice, between those of other transfers. A teller that finds a lock in its way proposes
  * to abort that transfer, and finishes it, even if its own teller is still at work. You need not remember finished

@@ -19,6 +19,7 @@ vi.mock("../../../../../app/page/announcer", () => ({ announce }));
 vi.mock("../../../../../app/page/client/backend", () => ({ readersWork: async () => work }));
 vi.mock("../../../../../app/page/state/course/course", () => ({
   chapterOf: (id: string) => (id === "14-raft" ? { title: "Raft" } : undefined),
+  currentCourse: { value: null },
 }));
 
 const solution = { right: "two", why: "It was sent again.", formerly: { both: "two" } };

@@ -43,9 +43,9 @@ const tells =
   ({ node, effects }) =>
     node === server && effects.some((effect) => effect.kind === "send" && effect.to === peer);
 
-/** Serves Ann until this step has come `count` times. */
-function* serveUntil(director: Director, step: StepTest, count: number): Script {
-  for (let seen = 0; seen < count; seen++) yield* director.serve(0, step);
+/** Serves a client, by default Ann, until this step has come `count` times. */
+function* serveUntil(director: Director, step: StepTest, count: number, client = 0): Script {
+  for (let seen = 0; seen < count; seen++) yield* director.serve(client, step);
 }
 
 /** Two servers reach only the third, which gets their requests in turns, however long either of them waits. */
@@ -93,6 +93,49 @@ const ownVoteGone = ([one, middle, other]: Roles, count: number): Run => ({
 const withDuplicates = (run: Run): Run => ({
   ...run,
   faults: (live) => void live.inject(linkFault(servers, servers, { atMs: 0, untilMs: 1000, duplication: 1 })),
+});
+
+/**
+ * Each server votes for another patient: `middle` for Ann, `other` for Bob, and `one` for Cy. Ann and Cy lose. The next
+ * message from their server to `middle` arrives twice: at once, and again after Bob has won with that voter.
+ */
+const lateCopy = ([one, middle, other]: Roles, count: number): Run => ({
+  visits: drawsAt(one, other, one),
+  *script(director) {
+    const toMiddle = asks(director, one, middle);
+    // Ann waits for the last reply before her vote.
+    const apart = separate(director, one, other);
+    yield* serveUntil(director, toMiddle, count - 1);
+    const annsReply = director.hold(middle, one);
+    yield* director.wait(15);
+    // Cy and Bob get only the votes of their own servers.
+    const cysLoss = director.cut(one, middle);
+    director.end(...apart);
+    yield* serveUntil(director, asks(director, one, other), count, 2);
+    const [cysCall, toOne] = [director.hold(one, other), director.cut(other, one)];
+    yield* serveUntil(director, asks(director, other, middle), count, 1);
+    const bobsLoss = director.cut(other, middle);
+    yield* director.wait(15);
+    director.end(cysCall, toOne);
+    const cysRefusal = director.hold(other, one);
+    yield* director.wait(15);
+    director.cut(one, other);
+    // Ann gets her vote, and both learn that they have lost.
+    director.end(cysLoss, annsReply);
+    yield* director.serve(0, toMiddle, 1);
+    yield* director.wait(15);
+    director.end(cysRefusal);
+    director.duplicate(one, middle);
+    yield* director.serve(0, toMiddle, 1);
+    director.cut(other, one);
+    yield* director.wait(10.01);
+    const copy = director.hold(one, middle);
+    director.end(bobsLoss);
+    yield* director.serve(1, undefined, 5);
+    separate(director, middle, other);
+    director.end(copy);
+    yield* director.serve(0);
+  },
 });
 
 /** Ann's server is cut off just as it makes a call, for longer than all its timeouts and tries. */
@@ -298,7 +341,7 @@ export const otherIncidents: { readonly [title: string]: readonly Run[] } = {
   "a number is skipped": rotations.map(skipped),
   "a server is alone": rotations.flatMap((roles) => [alone(roles, roles[1]), alone(roles, roles[0])]),
   "a server is cut off halfway": atEachCall(silence),
-  "messages arrive twice": atEachCall(ownVoteGone).map(withDuplicates),
+  "messages arrive twice": [...atEachCall(ownVoteGone).map(withDuplicates), ...atEachCall(lateCopy)],
   "a server restarts": allRoles.flatMap(restartsIn),
   // After two rivals, the request's number is below the voter's last one. After one rival, it is that very number.
   "an old request meets a restart": [2, 1].flatMap((rivals) =>

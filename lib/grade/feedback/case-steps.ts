@@ -21,7 +21,7 @@ import { maxCaseCalls, markOf, sameReply } from "./failing-case";
 import type { JudgedAnswer } from "../realm/guest-answer";
 import { nodeStepsIn } from "../realm/system";
 import type { NodeStep } from "../realm/system";
-import { handleAgain, nodeStepsByEvent } from "./printed";
+import { handleAgain, nodeStepsAt } from "./printed";
 import type { Failure } from "../checks/run-checks";
 import type { ObjectObservation, StepObservation, Variables } from "../compiler/program";
 import { boundedStep, maxStepHits, maxCaseSteps } from "./stepped-case";
@@ -103,9 +103,9 @@ export function storyOrigins(
   const storyEventIds = storyEvents(outcome);
   const origins: { [event: number]: unknown } = {};
   const replayRun = (run: Traced): void => {
-    for (const [index, [step]] of nodeStepsByEvent(run).entries()) {
-      if (step && storyEventIds.has(index))
-        origins[index] = (step.seenIn(instrumented, true) as StepObservation).origins;
+    for (const index of run.trace.events.keys()) {
+      const [step] = storyEventIds.has(index) ? nodeStepsAt(run, index) : [];
+      if (step) origins[index] = (step.seenIn(instrumented, true) as StepObservation).origins;
     }
   };
   if (storyEventIds.size > 0)

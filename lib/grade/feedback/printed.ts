@@ -15,20 +15,22 @@ import type { ShownRun } from "../result";
 /** Only this many of the last steps with output are shown. */
 const maxSteps = 200;
 
-const replays = new WeakMap<Traced, readonly (readonly NodeStep[])[]>();
+/** How far each run has been replayed: the nodes' states, and their steps by event. */
+const replays = new WeakMap<Traced, { states: Map<NodeId, Data>; steps: (readonly NodeStep[])[] }>();
 
-/** The steps that the answer's nodes take in each event. A run is replayed only once for them. */
-export function nodeStepsByEvent(run: Traced): readonly (readonly NodeStep[])[] {
-  const states = new Map<NodeId, Data>();
-  const steps = replays.get(run) ?? run.trace.events.map((event) => nodeStepsIn(() => handleAgain(run, event, states)));
-  replays.set(run, steps);
-  return steps;
+/** The steps that the answer's nodes take in the event with this index. A run is replayed only once for them. */
+export function nodeStepsAt(run: Traced, event: number): readonly NodeStep[] {
+  if (!replays.has(run)) replays.set(run, { states: new Map(), steps: [] });
+  const { states, steps } = replays.get(run)!;
+  while (steps.length <= event)
+    steps.push(nodeStepsIn(() => handleAgain(run, run.trace.events[steps.length]!, states)));
+  return steps[event]!;
 }
 
 /** The nodes' console output in a run, grouped by step. Each group's `step` is the step's time and title. */
 export function printedIn(run: Traced): NonNullable<ShownRun["printed"]> {
   const { events, time } = run.trace;
-  const printed = nodeStepsByEvent(run).map((steps) => steps.flatMap((step) => step.printed));
+  const printed = events.map((_, event) => nodeStepsAt(run, event).flatMap((step) => step.printed));
   if (printed.every((lines) => lines.length === 0)) return [];
   const steps = stepsOf(run).steps.map(({ event, text }, index, playerSteps) => ({
     step: `${timeText(time, events[event]!.at)}: ${text}`,

@@ -180,7 +180,7 @@ test.each([
     "request.term",
     /grants the vote/,
     /later last term/,
-    /^Compare the logs/,
+    /Compare `lastLogTerm` on both sides/,
   ],
   [
     "14-raft-election/request-vote",

@@ -22,7 +22,7 @@ import { questionsIn, withAnswersOf } from "./prediction-questions";
 import type { ChapterQuestion } from "./prediction-questions";
 import { inReadingOrder, meantAmong } from "./reading-order";
 import releasedMainTasks from "./released-main-tasks.json";
-import { missingChapterWarning, unreadableNotebookWarning } from "./unreadable-chapter";
+import { missingChapterWarnings, unreadableNotebookWarning } from "./unreadable-chapter";
 import type { Json, JsonObject } from "../notebook/json";
 import { isObject } from "../notebook/json";
 
@@ -226,9 +226,8 @@ export class CourseReader {
   async chapters(only?: readonly string[], warn = this.roots.warn): Promise<ChapterInfo[]> {
     const namesByFolder = await Promise.all(this.folders.map((folder) => listBaseNames(folder, ".ipynb")));
     const ids = inReadingOrder([...new Set(namesByFolder.flat())]);
-    const warnings = this.missingChapters(namesByFolder.slice(0, -1).flat())
-      .filter((id) => only?.includes(id) !== false)
-      .map((id) => missingChapterWarning(`notebooks/${id}.ipynb`));
+    const missing = this.missingChapters(namesByFolder.slice(0, -1).flat());
+    const warnings = missingChapterWarnings(missing.filter((id) => only?.includes(id) !== false));
     const chapters = await Promise.all(
       ids.map(async (id) => {
         if (only?.includes(id) === false) return [];

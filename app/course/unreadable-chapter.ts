@@ -13,5 +13,14 @@ export function unreadableNotebookWarning(path: string, fault: string, kind: "ch
   return `${path} cannot be read. ${observation} ${consequence} To restore it, with a backup: ${resetCommand(path)}`;
 }
 
-export const missingChapterWarning = (path: string): string =>
-  `${path} is missing, so the chapter is left out of the main path. To restore it: ${resetCommand(path)}`;
+/** One warning for all missing chapters, if there are any. */
+export function missingChapterWarnings(ids: readonly string[]): string[] {
+  if (ids.length === 0) return [];
+  const path = `notebooks/${ids[0]}.ipynb`;
+  if (ids.length === 1)
+    return [`${path} is missing, so the chapter is left out of the main path. To restore it: ${resetCommand(path)}`];
+  const others = ids.slice(1).map((id) => id.split("-")[0]);
+  return [
+    `${path} is missing, like ${others.length === 1 ? "chapter" : "the chapters"} ${others.join(", ")}, so they are left out of the main path. To restore one: ${resetCommand(path)}`,
+  ];
+}

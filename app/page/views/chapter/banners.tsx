@@ -3,7 +3,7 @@ import type { ComponentChildren, JSX } from "preact";
 import type { OpenChapter } from "../../state/chapter/chapter";
 import { PreviousPortBanner } from "../common/previous-port-banner";
 import { homeAddress } from "../../state/navigation/address";
-import { FileWarnings, warningAbout } from "../common/file-warnings";
+import { FileWarnings, isAboutNotebook, warningAbout } from "../common/file-warnings";
 import { Icon } from "../common/icons";
 import { hasUnsavedRecords } from "../../state/saving/unsaved-records";
 import { whileWorking } from "../common/busy-button";
@@ -96,10 +96,12 @@ function SaveBanner({ chapter }: { chapter: OpenChapter }): JSX.Element | null {
 }
 
 export function Banners({ chapter }: { chapter: OpenChapter }): JSX.Element {
+  // A chapter that cannot be opened shows its warning in place of its cells.
+  const ownWarning = typeof chapter.loading.value === "object" ? undefined : warningAbout(chapter.id);
   return (
     <div class="banners">
       <PreviousPortBanner />
-      <FileWarnings except={typeof chapter.loading.value === "object" ? warningAbout(chapter.id) : undefined} />
+      <FileWarnings concerns={(warning) => !isAboutNotebook(warning) || warning === ownWarning} />
       <KernelBanner chapter={chapter} />
       <SaveBanner chapter={chapter} />
       {hasUnsavedRecords.value ? (

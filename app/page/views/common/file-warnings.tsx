@@ -8,12 +8,21 @@ import { Icon } from "./icons";
 
 const storedDismissals = (): StoredValue<readonly string[]> => new StoredValue(namespacedKey("dismissed-warnings"));
 
+/** Each warning begins with the path of its file. */
+const pathOf = (warning: string): string => warning.split(" ")[0]!;
+
+export const isAboutNotebook = (warning: string): boolean => pathOf(warning).endsWith(".ipynb");
+
 /** The warning about a notebook or the reader's copy of it, if there is one. */
 export const warningAbout = (id: string): string | undefined =>
-  currentCourse.value?.map.warnings?.find((warning) => warning.split(" ")[0]!.endsWith(`notebooks/${id}.ipynb`));
+  currentCourse.value?.map.warnings?.find((warning) => pathOf(warning).endsWith(`notebooks/${id}.ipynb`));
 
-/** @param except a warning that is shown elsewhere */
-export function FileWarnings({ except }: { readonly except?: string | undefined }): JSX.Element {
+/** @param concerns whether a warning matters on this page. Default: all do */
+export function FileWarnings({
+  concerns = () => true,
+}: {
+  readonly concerns?: (warning: string) => boolean;
+}): JSX.Element {
   const warnings = currentCourse.value?.map.warnings;
   // Null until the browser's storage is read, which a prerendered page cannot do.
   const [dismissed, setDismissed] = useState<readonly string[] | null>(null);
@@ -32,7 +41,7 @@ export function FileWarnings({ except }: { readonly except?: string | undefined 
     setDismissed(all);
   };
   const shown =
-    dismissed === null ? [] : (warnings ?? []).filter((warning) => warning !== except && !dismissed.includes(warning));
+    dismissed === null ? [] : (warnings ?? []).filter((warning) => concerns(warning) && !dismissed.includes(warning));
   return (
     <>
       {shown.map((warning) => (

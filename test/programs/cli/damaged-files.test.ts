@@ -64,6 +64,14 @@ describe("a file that cannot be read", () => {
     expect([(await type("list")).error, read(path)]).toEqual(["", original]);
   });
 
+  test("several missing chapters share one warning", async () => {
+    const { root, type } = course();
+    for (const id of ["02-eight-fallacies", "03-building-blocks"]) mkdirSync(join(root, "test/exercises", id));
+    const { error } = await type("list");
+    expect(countOf(error, "is missing")).toBe(1);
+    expect(error).toMatch(/02-eight-fallacies.ipynb is missing, like chapter 03,/);
+  });
+
   test.each(["exercises", "predictions", "progress", "done", "practice"])(
     "list names %s.json, and writes nothing",
     async (name) => {

@@ -54,6 +54,8 @@ for (const query of ["?present", ""])
     await exercise.locator(".win").getByText("5 of 5 points").waitFor({ timeout: 60_000 });
     await poll(() => exercise.locator(".win").innerText()).toContain("You did it");
     await poll(() => areSeenWhole(exercise.locator(".play-exercise").locator(".dlp-head, .dlp-main, .win"))).toBe(true);
-    await poll(() => exercise.locator(".next-exercise").textContent()).toMatch(/^Next step: Questions/);
+    await poll(() => exercise.locator(".next-exercise").textContent()).toMatch(
+      /^Next exercise: Should this server vote/,
+    );
     expect(faults).toEqual([]);
   });

@@ -69,7 +69,7 @@ function reasonFor(tier: Tier, row: number): string {
 
 export const howAvailable: ProblemKind<Given> = {
   id: "01-why-distribute/how-available",
-  section: "When one of them is enough",
+  section: "A standby server",
   hasOneAnswer: true,
   mistakes: {
     "the weakest tier decides": {

@@ -42,7 +42,7 @@ export function run(): BenchmarkRow[] {
   const tickets = ["solutions/14-raft-election/twin-tickets.ts", [/yield\* node\.sleep\(.*\);/, ""]] as const;
   const watchdog = [
     "test/variants/06-failure-detection/eager-watchdog/a-loop-for-each.ts",
-    [/(patienceMs \*=) \d+/, "$1 1"],
+    [/\d+ \* patience/, "patience"],
   ] as const;
   return [
     ...rowsOf("a livelock", "14-raft-election/twin-tickets", [

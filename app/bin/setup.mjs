@@ -191,12 +191,10 @@ function requireBuild(targets) {
  */
 function requireBuiltPackage() {
   if (existsSync(fromRoot("app/dist/cli/main.js"))) return;
-  // npm identifies the package by its installed name or, outside a project, by its URL.
-  const name = basename(root);
   console.error(
-    `distlab: the course in ${root} has not been built, because npm runs no scripts of packages unless you allow it.\n` +
-      `Allow them with \`npm install-scripts approve ${name}\`, and install the course again.\n` +
-      "With `npm install --global` or `npx`, add the option `--allow-scripts=<the same git URL>` instead.",
+    `distlab: the course in ${root} has not been built. From a git URL, a script builds it during the installation.\n` +
+      "Install it again with the option `--ignore-scripts=false`. If npm then reports a blocked script, " +
+      `allow it with \`npm install-scripts approve ${basename(root)}\`.`,
   );
   process.exit(1);
 }

@@ -29,9 +29,9 @@ test("a package that npm was not allowed to build says so", () => {
   }
   const program = join(root, "app/bin/distlab.mjs");
   const { status, stderr } = spawnSync(process.execPath, [program, "list"], { encoding: "utf8" });
-  expect(stderr).toContain("npm runs no scripts of packages unless you allow it");
+  expect(stderr).toContain("has not been built");
   expect(stderr).toContain(`\`npm install-scripts approve ${basename(root)}\``);
-  expect(stderr).toContain("--allow-scripts=");
+  expect(stderr).toContain("`--ignore-scripts=false`");
   expect(status).toBe(1);
 });
 

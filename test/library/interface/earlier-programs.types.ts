@@ -17,7 +17,11 @@ import {
 import type {
   Data,
   Drawing,
+  Exploration,
   HistoryModel,
+  LabNote,
+  LabStep,
+  LabStory,
   LogEntry,
   Property,
   QueueOptions,
@@ -25,12 +29,19 @@ import type {
   Run,
   RunChange,
   SpaceTimeOptions,
+  StoryEnding,
   Traced,
   Verdict,
   VerdictOptions,
 } from "distlab";
 import { expectTypeOf } from "vitest";
+import type { CapstonePart } from "../../../lib/grade/capstone";
+import type { ChallengeExerciseOptions } from "../../../lib/grade/checks/challenge";
+import type { RunOptions } from "../../../lib/grade/checks/run-checks";
 import type { Exercise } from "../../../lib/grade/exercise";
+import type { ExplainOptions } from "../../../lib/grade/feedback/explain";
+import type { TraceJudgement } from "../../../lib/real/judge";
+import type { SeedsFound } from "../../../lib/seeds/report";
 import type { Timing } from "../../../lib/seeds/timing";
 
 const protocol = withClients(raft({ members: 3 }), {});
@@ -113,3 +124,22 @@ export const crashAfter = ({ at }: RunChange): RunChange => ({ at: at + 1, kind:
 export function copyOfExercise({ id, title, kind, exports, hints, checks, difference }: Exercise): Exercise {
   return { id, title, kind, exports, hints, checks, difference };
 }
+
+export const copyOfNote = ({ text }: LabNote): LabNote => ({ text });
+export const copyOfStory = ({ subject }: LabStory): LabStory => ({ subject });
+export const copyOfEnding = ({ repeats, states }: StoryEnding): StoryEnding => ({ repeats, states });
+export const copyOfStep = ({ number, ...rest }: Omit<LabStep, "saved">): LabStep => ({ ...rest, number: number + 1 });
+export const copyOfPart = ({ exercise, whose, score }: CapstonePart): CapstonePart => ({ exercise, whose, score });
+
+export function copyOfChallenge({ difference, levels }: ChallengeExerciseOptions): ChallengeExerciseOptions {
+  return { difference, levels };
+}
+
+export const copyOfRunOptions = ({ seedOffset = 0 }: RunOptions): RunOptions => ({ seedOffset });
+export const copyOfExplainOptions = (options: Omit<ExplainOptions, "file">): ExplainOptions => options;
+
+type WithoutUndecided<Result> = Omit<Result, "undecided">;
+export const copyOfRun = (run: WithoutUndecided<Run>): Run => run;
+export const copyOfSeeds = (found: WithoutUndecided<SeedsFound>): SeedsFound => found;
+export const copyOfExploration = (exploration: WithoutUndecided<Exploration>): Exploration => exploration;
+export const copyOfJudgement = (judgement: WithoutUndecided<TraceJudgement>): TraceJudgement => judgement;

@@ -78,6 +78,15 @@ test("-t selects a check by its name in 0.8.0, and another by its name today", (
   ]);
 });
 
+test("-t excludes a renamed check by its name today", () => {
+  const exercise = "15-raft-log/advance-commit";
+  const home = handedIn({ [fileOf(exercise)]: solutionOf(exercise) });
+  const tests = tested(home, [fileOf(exercise), "-t", "^(?!entries that every later leader)"])(exercise);
+  expect(tests.filter(({ status }) => status !== "passed").map(({ title }) => title)).toEqual([
+    "entries that every later leader must have are committed",
+  ]);
+});
+
 test.for([
   { what: "solution", answerTo: solutionOf, passes: true },
   { what: "first wrong answer", answerTo: mistakeOf, passes: false },

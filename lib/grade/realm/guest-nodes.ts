@@ -346,8 +346,8 @@ function makeViewDiffer({ isObject, isArray, keys }: ValueTools) {
     for (const field of fields) {
       const patch = statePatchOf(before[field], after[field]);
       if (patch !== undefined) [changed[field], count] = [patch, count + 1];
-      // JSON leaves an undefined field out, and a patch of many parts is longer than the value.
-      if (after[field] === undefined || count > 100) return ["value", after];
+      // JSON would leave the first two out of a patch, and a patch of many parts is longer than the value.
+      if (after[field] === undefined || field === "__proto__" || count > 100) return ["value", after];
     }
     if (!isArray(after)) return count > 0 ? ["fields", changed] : undefined;
     return count > 0 || before["length"] !== after.length ? ["list", kept!, after.slice(kept), changed] : undefined;

@@ -395,9 +395,9 @@ function applyPatch(before: Data, patch: Patch | undefined, label: string, depth
     if (patch[1] < items.length) items.length = Math.max(0, Math.trunc(patch[1]));
     for (const [index, itemPatch] of Object.entries<Patch>(patch[3] ?? {})) {
       if (!/^\d+$/.test(index) || Number(index) >= items.length) throw malformedReplyError();
-      items[Number(index)] = applyPatch(items[Number(index)]!, itemPatch, label, depth + 1);
+      items[Number(index)] = applyPatch(items[Number(index)]!, itemPatch, `${label}[${index}]`, depth + 1);
     }
-    for (const item of patch[2] as readonly Data[]) items.push(frozenCopy(item, label));
+    for (const item of patch[2] as readonly Data[]) items.push(frozenCopy(item, `${label}[${items.length}]`));
     return Object.freeze(items);
   }
   if (patch[0] !== "fields" || !isObject(before) || !isObject(patch[1])) throw malformedReplyError();
@@ -405,7 +405,8 @@ function applyPatch(before: Data, patch: Patch | undefined, label: string, depth
   for (const field in before) fields[field] = before[field]!;
   for (const [field, fieldPatch] of Object.entries(patch[1] as { readonly [field: string]: Patch })) {
     if (field === "__proto__") throw malformedReplyError();
-    fields[field] = applyPatch(Object.hasOwn(before, field) ? before[field]! : null, fieldPatch, label, depth + 1);
+    const earlier = Object.hasOwn(before, field) ? before[field]! : null;
+    fields[field] = applyPatch(earlier, fieldPatch, `${label}.${field}`, depth + 1);
   }
   return Object.freeze(fields);
 }

@@ -145,6 +145,13 @@ test.each([
   }),
 );
 
+inCheck("a reserved name that is added to a state fails the run that is shown", () => {
+  const { system } = load(gossip("state.table = state.rounds > 4 ? { ['__proto__']: 1 } : {};"));
+  expect(run(system.withStates, 1, { faults: [] }).failure?.reason).toContain(
+    "state.table.__proto__ is a field with a reserved name",
+  );
+});
+
 inCheck("the last match of a pattern does not outlive a crash", () => {
   const { system } = load(gossip("/.+/.test('disk');").replace("rounds: 0", "rounds: 0, found: RegExp.input"));
   expect(run(system.withStates).states["B"]).toMatchObject({ found: "" });

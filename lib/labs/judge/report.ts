@@ -152,10 +152,11 @@ export function passWithRun(preparedRun: PreparedRun, fullRun: Traced): LabVerdi
 /** The steps of a run, and the run without the clients that take no part in it. */
 function readRun(
   { scene, system }: PreparedRun,
-  fullRun: Traced,
+  run: Traced,
 ): { readonly steps: readonly RunStep[]; readonly traced: Traced; readonly clients: ReadonlySet<NodeId> } {
-  const steps = readSteps(fullRun, scene.config.servers, system);
   const clients = new Set(Object.keys(scene.clients ?? {}));
+  const fullRun = withLateStarts(run, clients);
+  const steps = readSteps(fullRun, scene.config.servers, system);
   const idleClients = new Set(clients);
   for (const { number, node, from = node, sent } of steps) {
     for (const activeNode of [...(number > 0 ? [node, from] : []), ...sent.map(({ to }) => to)])
@@ -167,6 +168,18 @@ function readRun(
   const nodes = fullRun.trace.nodes.filter((node) => !idleClients.has(node));
   const events = fullRun.trace.events.filter((event) => !("node" in event && idleClients.has(event.node ?? "")));
   return { steps, traced: { protocols: fullRun.protocols, trace: { ...fullRun.trace, nodes, events } }, clients };
+}
+
+/** A scene lets a client come later by keeping it down from the beginning. That is shown as a late start, not a crash. */
+function withLateStarts(run: Traced, clients: ReadonlySet<NodeId>): Traced {
+  const unstarted = new Set(clients);
+  const events = run.trace.events.filter((event) => {
+    if (event.kind === "start") unstarted.delete(event.node);
+    return event.kind !== "crash" || !unstarted.has(event.node);
+  });
+  return events.length === run.trace.events.length
+    ? run
+    : { protocols: run.protocols, trace: { ...run.trace, events } };
 }
 
 /** The middle of a run with more steps than this is not printed. */

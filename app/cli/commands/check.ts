@@ -21,8 +21,8 @@ const helpFooter = `
 For a chapter, it checks the main exercises, and the deeper ones that you have started.
 
 Exit code: 0 if everything that counts has passed, 1 otherwise. An exercise that you name
-always counts. Of a chapter, all main and deeper exercises count, except repairs. Without
-a name, those that you have started count, except repairs and design briefs.
+always counts. Of a chapter, all main and deeper exercises count; without a name, those
+that you have started. Optional ones, such as repairs and design briefs, are left out.
 --json and --solutions check only what counts.`;
 
 export function define(command: Command, context: Context, finish: (exitCode: number) => void): void {

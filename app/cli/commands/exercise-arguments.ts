@@ -71,7 +71,8 @@ export async function warnOfUnreadableHeaders(context: Context, ids: readonly st
 
 /** For the help of the commands that grade. */
 export const chapterSelectionHelp = `
-A chapter stands for its main and deeper exercises, except repairs: name those too.`;
+A chapter stands for its main and deeper exercises, except optional ones, such as
+repairs: name those too.`;
 
 /** The exercises that a teacher's arguments select. A note names the main exercises that a chapter leaves out. */
 export async function resolveGradedIds(context: Context, args: readonly string[]): Promise<readonly string[]> {

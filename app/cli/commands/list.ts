@@ -12,7 +12,7 @@ import { isOfferDone, readStanding, type ChapterStanding, type Standing } from "
 
 const helpFooter = `
 A chapter's row adds up its main exercises. --json lists the exercises that are
-graded by default: main and deeper ones, without repairs and design briefs.`;
+graded by default: main and deeper ones, without optional ones such as repairs.`;
 
 export function define(command: Command, context: Context): void {
   command

@@ -1,4 +1,4 @@
-/** A learner walks through a chapter with a repair, and pastes each command that the course suggests into a shell. */
+/** A learner walks through a chapter with an exercise and a repair, and pastes each suggested command into a shell. */
 // @module-tag release
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -66,8 +66,8 @@ test("from next to a solved main path", needs("process groups", process.platform
   }
 
   const solved: string[] = [];
-  let next = await paste("npx distlab next 03", home, root);
-  for (let id; (id = /edit +\S*exercises\/(03-\S+)\.ts/.exec(next.text)?.[1]);) {
+  let next = await paste("npx distlab next 07", home, root);
+  for (let id; (id = /edit +\S*exercises\/(07-\S+)\.ts/.exec(next.text)?.[1]);) {
     expect(solved).not.toContain(id);
     write(home, { [`exercises/${id}.ts`]: Buffer.from(readMutants(root, id).mutants[1]!.source) });
     await pasteSuggestions(next.text);
@@ -80,12 +80,12 @@ test("from next to a solved main path", needs("process groups", process.platform
     solved.push(id);
     next = await paste("npx distlab next", home);
   }
-  expect(solved).toContain("03-building-blocks/wrong-gate");
+  expect(solved).toContain("07-clocks/dish-of-the-day");
   expect([...pasted].map((line) => line.split(" ")[2])).toEqual(
     expect.arrayContaining(["start", "check", "hint", "debug", "run"]),
   );
 
-  const chapter = await paste("npx distlab check 03", home);
+  const chapter = await paste("npx distlab check 07", home);
   expect(chapter.text).toMatch(/Main path: (\d) of \1 exercises passed, (\d+) of \2 points/);
   expect(chapter.text).not.toContain("✗");
   expect(await paste(commandsIn(chapter.text).at(-1)!, home)).toMatchObject({ status: 0 });

@@ -11,6 +11,7 @@ type Waits = { readonly found: readonly number[]; readonly calls: () => readonly
 
 /** Many waits after so many failures, each client with a generator of its own. */
 function waits(answer: grading.Answer, failures: number, seed: number, count: number, more: More = {}): Waits {
+  grading.beginCase();
   const { retryAfterMs = 0, ...changed } = more;
   const given = { ...options, ...changed };
   const callWith = (draw: number): string => {

@@ -6,7 +6,7 @@ import type { SteppedCase } from "../../../lib/grade/feedback/stepped-case";
 import { recordJudgeMessage, emptyJudgeReport } from "../../../lib/grade/processes/messages";
 import { rulesOf } from "../../../lib/line-coverage/hits-to-lines";
 import { grading, root } from "./both-ways";
-import { mistakenLines, wrongAnswersTo } from "./mistakes";
+import { mistakenLines, mistakenStep, wrongAnswersTo } from "./mistakes";
 
 const receiver = "05-two-generals/idempotent-receiver";
 const cache = "03-building-blocks/lru-cache";
@@ -187,4 +187,11 @@ test("a function that only calls another is shown if it computes an argument", a
   const { checks } = await grading.checkFile({ root, id, source, types: false, lines: true, only: caughtBy });
   const { file, steps } = checks.find(({ name }) => name === caughtBy)!.stepped!;
   expect(rulesOf([file], steps[0]!)[0]!.lines).toEqual(mistakenLines(wrong));
+});
+
+test("a check that tries several settings shows the calls of the one that fails", async () => {
+  const wrong = wrongAnswersTo("04-back-pressure/backoff-with-jitter").find(({ name }) => name === "capped-server");
+  const { id, source, caughtBy } = wrong;
+  const { checks } = await grading.checkFile({ root, id, source, only: caughtBy, types: false, lines: true });
+  expect(await mistakenStep(wrong, caughtBy, checks.find(({ name }) => name === caughtBy).stepped)).toBeDefined();
 });

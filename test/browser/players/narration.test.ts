@@ -72,7 +72,8 @@ async function save(player: Locator, chapter: string, name: string): Promise<voi
 async function next(player: Locator): Promise<boolean> {
   const button = player.locator(".dln-next");
   if ((await button.getAttribute("aria-disabled")) === "true") return false;
-  await button.click();
+  // While outputs above it load, the button moves by less than a pixel. Playwright would then scroll it to the window's edge.
+  await button.click({ force: true });
   return true;
 }
 

@@ -18,6 +18,9 @@ import type { WrongAnswer } from "../../grading/answers/mistakes";
 const draw = Number(process.env["DISTLAB_DRAW"] ?? 30);
 const clicksMost = 6;
 
+/** An answer to `freezer-alarm` is two lists of names, so none of its lines runs. */
+const hasLines = (id: string): boolean => id !== "01-why-distribute/freezer-alarm";
+
 const checked = ({ id, source }: WrongAnswer) => grading.checkFile({ root, id, source, types: false, lines: true });
 
 /** Whether nothing hides an element, and it is in the window. */
@@ -85,6 +88,7 @@ async function clicksTo(page: Page, wrong: WrongAnswer): Promise<number | string
 test("of ten wrong answers, nine show the step and the line of their mistake within six clicks", async () => {
   const drawn = createRandom(draw)
     .shuffled(exercisesWithCode().flatMap((id) => wrongAnswersTo(id)))
+    .filter(({ id }) => hasLines(id))
     .slice(0, 10);
   const [browser, course] = [await launch(), copyOfTheCourse("committed")];
   const server = await serve(course, true);
@@ -107,7 +111,7 @@ test("of ten wrong answers, nine show the step and the line of their mistake wit
   expect(found.filter((clicks) => typeof clicks === "number" && clicks <= clicksMost).length).toBeGreaterThanOrEqual(9);
 });
 
-test.each(exercisesWithCode())("a wrong answer to %s gets its lines", async (id) => {
+test.each(exercisesWithCode().filter(hasLines))("a wrong answer to %s gets its lines", async (id) => {
   const wrong = createRandom(draw).pick(wrongAnswersTo(id));
   const { checks } = await checked(wrong);
   expect(checks.find(({ name }) => name === wrong.caughtBy)!.stepped, wrong.name).toBeDefined();

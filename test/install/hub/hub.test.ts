@@ -135,6 +135,7 @@ describe("JupyterHub", needs("root and the hub's programs", hasTools && process.
     await page.locator('a[href*="01-why-distribute"]:visible').first().click();
     await page.locator("html[data-live] .cell").first().waitFor();
     expect(page.url()).toContain(`/user/${name}/distlab/`);
+    await page.evaluate("for (const section of document.querySelectorAll('details.deeper')) section.open = true");
     const cell = "availability";
     await scrollTo(cellOf(page, cell));
     await editorOf(page, cell).click();
@@ -144,7 +145,6 @@ describe("JupyterHub", needs("root and the hub's programs", hasTools && process.
     await outputOf(page, cell).getByText(`user ${uids[name]}`).waitFor();
 
     const task = page.locator(`[data-exercise="${exercise}"]`);
-    await page.evaluate("for (const section of document.querySelectorAll('details.deeper')) section.open = true");
     await scrollTo(task);
     await task.locator(".cm-content").first().click();
     await page.keyboard.press("ControlOrMeta+a");

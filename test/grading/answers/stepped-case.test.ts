@@ -190,8 +190,8 @@ test("a function that only calls another is shown if it computes an argument", a
 });
 
 test("a check that tries several settings shows the calls of the one that fails", async () => {
-  const wrong = wrongAnswersTo("04-back-pressure/backoff-with-jitter").find(({ name }) => name === "capped-server");
+  const wrong = wrongAnswersTo("04-back-pressure/backoff-with-jitter").find(({ name }) => name === "capped-server")!;
   const { id, source, caughtBy } = wrong;
   const { checks } = await grading.checkFile({ root, id, source, only: caughtBy, types: false, lines: true });
-  expect(await mistakenStep(wrong, caughtBy, checks.find(({ name }) => name === caughtBy).stepped)).toBeDefined();
+  expect(await mistakenStep(wrong, caughtBy, checks.find(({ name }) => name === caughtBy)!.stepped!)).toBeDefined();
 });

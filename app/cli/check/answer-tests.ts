@@ -26,7 +26,8 @@ const reportRows = 38;
 
 /** Extends the pattern of `-t` to the checks whose earlier names it matches. */
 export function withRenamedTests(pattern: RegExp): RegExp {
-  // A pattern that matches an unrelated name, as `^(?!late)` does, excludes checks. No earlier name may bring one back.
+  // No check is called "\0", so a pattern that matches it, such as `^(?!late)`, selects by exclusion. It is left as it
+  // is, since an earlier name would bring an excluded check back.
   if (pattern.test("\0")) return pattern;
   const names = [...renamedTests].flatMap(([earlier, name]) => (pattern.test(earlier) ? name : []));
   const exactPatterns = names.map((name) => `^${name.replaceAll(/[^\w ]/g, "\\$&")}$`);

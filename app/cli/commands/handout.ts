@@ -28,7 +28,7 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .requiredOption("--out <folder>", "a new folder for the copy, or an earlier handout")
     .option(
       "--release <id...>",
-      "include only these solutions: chapters (without optional ones), exercises, or stages (store:3)",
+      "include only these solutions: chapters (without optional exercises), exercises, or stages (store:3)",
     )
     .option("--updates-from <url>", "the git repository from which npx distlab update fetches the handout")
     .option("--dry-run", "list every change, and write nothing")

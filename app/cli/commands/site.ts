@@ -49,7 +49,7 @@ export function define(command: Command, context: Context): void {
     .option("--no-solutions", "leave the exercises' solutions out")
     .option(
       "--release <id...>",
-      "include only these solutions: chapters (without optional ones), exercises, or stages (store:3)",
+      "include only these solutions: chapters (without optional exercises), exercises, or stages (store:3)",
     )
     .option("--name <name>", "keep readers' work apart from other sites on the same host", parseSiteName)
     .option("--one-file <chapter>", "write this chapter as one HTML file instead")

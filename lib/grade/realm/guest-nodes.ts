@@ -346,7 +346,7 @@ function makeViewDiffer({ isObject, isArray, keys }: ValueTools) {
     for (const field of fields) {
       const patch = statePatchOf(before[field], after[field]);
       if (patch !== undefined) [changed[field], count] = [patch, count + 1];
-      // JSON would leave the first two out of a patch, and a patch of many parts is longer than the value.
+      // A patch sent as JSON would lose an undefined field or `__proto__`. One of many parts is longer than the value.
       if (after[field] === undefined || field === "__proto__" || count > 100) return ["value", after];
     }
     if (!isArray(after)) return count > 0 ? ["fields", changed] : undefined;

@@ -2,15 +2,17 @@
 import { OptionError } from "../options/errors";
 import { option, readOptions } from "../options/table";
 import type { OptionsOf } from "../options/table";
+import type { RunMoment } from "../trace/moments";
 import type { Traced } from "../trace/replay";
 import type { TraceEvent } from "../trace/trace";
 import type { Drawing, MimeBundle } from "./drawing";
 import { escaped } from "./element";
 import { checkNarrator } from "./narration/narrate";
 import type { Narrator } from "./narration/narrator";
+import { checkMeaning } from "./player/annotations";
 import { fingerprint } from "./player/fingerprint";
 import { tableMimeType } from "./player/model";
-import { rememberRun } from "./player/recent";
+import { measuredOutcomes, rememberRun } from "./player/recent";
 import type { SpaceTimeOptions } from "./space/options";
 
 const verdictOptions = {
@@ -27,6 +29,8 @@ const verdictOptions = {
   drawn: option.any<SpaceTimeOptions>().optional(),
   /** Tells the run when it is clicked, as in `player`. Default: `failureNarrator(run)` for a ✗, and none for a ✓. */
   narrator: option.any<Narrator | undefined>().optional(),
+  /** What the clients saw, as a clause, as in `player`. The run behind a ✗ ends with these words. */
+  outcome: option.any<((end: RunMoment) => string) | undefined>().optional(),
 };
 
 /** A verdict's text, and the run that a click on it plays. */
@@ -79,8 +83,10 @@ function withoutDetails(event: TraceEvent): TraceEvent {
 
 /** Caches a verdict's run in the kernel. The list is empty if it has none. */
 export function playableRuns({ holds, options }: TableVerdict, row: number, column: number): readonly PlayableRun[] {
-  const { run, drawn = {}, narrator } = options;
+  const { run, narrator } = options;
   if (run === undefined) return [];
+  const outcome = options.outcome ?? measuredOutcomes.get(run);
+  const drawn = { ...(outcome && { outcome }), ...options.drawn };
   const name = fingerprint(JSON.stringify([row, column, run.trace.events.map(withoutDetails)]));
   rememberRun(name, narrator ? { run, options: { ...drawn, narrator } } : { run, options: drawn, isFailure: !holds });
   return [{ row, column, name }];
@@ -98,5 +104,6 @@ export function verdict(holds: boolean, options: VerdictOptions = {}): TableVerd
   if (typeof holds !== "boolean") throw new OptionError("holds", holds, "true or false");
   readOptions(verdictOptions, options);
   if (options.narrator !== undefined) checkNarrator(options.narrator);
+  if (options.run && options.outcome !== undefined) checkMeaning(options.run, { outcome: options.outcome });
   return new TableVerdict(holds, options);
 }

@@ -18,7 +18,7 @@ import { simulate } from "../sim/simulate";
 import type { Run } from "../sim/simulate";
 import { kindOf } from "../step";
 import { stepAgain } from "../trace/replay";
-import { checkMeasure, isAccepted, namedValues, withFields } from "./measure";
+import { checkMeasure, isAccepted, namedValues, withFields, withMeasuredOutcome } from "./measure";
 import type { StatesMeasure } from "./measure";
 
 /** The options of `crashEverywhere`. */
@@ -114,7 +114,7 @@ export function crashEverywhere<System extends Nodes, Value extends Data>(
     return {
       after,
       value,
-      run,
+      run: withMeasuredOutcome(run, measure as StatesMeasure<Nodes>),
       isRight: typeof expected === "function" ? isAccepted(expected(value)) : sameData(value, expected),
     };
   });

@@ -17,7 +17,7 @@ import { isService } from "../sequential/service";
 import type { Traced } from "../trace/replay";
 import { explore } from "../verify/explore";
 import type { Exploration } from "../verify/explore";
-import { checkMeasure, namedValues, withFields } from "./measure";
+import { checkMeasure, namedValues, withFields, withMeasuredOutcome } from "./measure";
 import type { StatesMeasure } from "./measure";
 
 const endingsOptions = {
@@ -126,7 +126,7 @@ export function endings<System extends Nodes, Value extends Data>(
       canAlwaysReach(`a result other than ${text}`, (world) => recordResult(world) !== text),
     );
     for (const [index, { run }] of search(goals).verdicts.entries())
-      if (run) runs.set(batch[index]!, withoutViolation(run));
+      if (run) runs.set(batch[index]!, withMeasuredOutcome(withoutViolation(run), measure as StatesMeasure<Nodes>));
   }
   const possible = [...runs]
     .map(([text, run]) => ({ value: valuesByText.get(text), run }))

@@ -1,8 +1,11 @@
 /** Helpers for experiments, which read a result from the nodes' states and return a drawing with the data attached. */
 import type { Drawing } from "../draw/drawing";
-import type { StateOf } from "../model/node-states";
+import { measuredOutcomes } from "../draw/player/recent";
+import { formatCompactData } from "../draw/words";
+import type { Nodes, StateOf } from "../model/node-states";
 import { OptionError } from "../options/errors";
 import type { Data } from "../protocol";
+import type { Traced } from "../trace/replay";
 
 /** Reads a result from the nodes' states: `({ db }) => db.count`. Return an object for several named results. */
 export type StatesMeasure<System, Value extends Data = Data> = (states: {
@@ -19,6 +22,29 @@ export function namedValues(value: Data): { readonly [name: string]: Data } {
   return typeof value === "object" && value !== null && !Array.isArray(value)
     ? (value as { readonly [name: string]: Data })
     : { result: value };
+}
+
+/** A measured result on one line. Undefined stands for a result that cannot be read. */
+export function valueText(value: Data | undefined): string {
+  if (value === undefined) return "none: a node stays down";
+  if (value === null) return "null";
+  const fields = Object.entries(namedValues(value));
+  if (fields.length === 0 || fields[0]![1] === value) return formatCompactData(value, 120);
+  return fields.map(([name, field]) => `${name}: ${formatCompactData(field, 120)}`).join("; ");
+}
+
+/** Lets a run end with its result when a reader opens it. The result is read anew, since the reader can change the run. */
+export function withMeasuredOutcome<Run extends Traced>(run: Run, measure: StatesMeasure<Nodes>): Run {
+  measuredOutcomes.set(run, ({ nodes, states, isDown }) => {
+    const live = Object.fromEntries(nodes.map((node) => [node, isDown(node) ? null : states[node]]));
+    try {
+      return `the result is “${valueText(measure(live))}”`;
+    } catch (error) {
+      if (nodes.some(isDown)) return "the result cannot be read while a node is down";
+      throw error;
+    }
+  });
+  return run;
 }
 
 /** Extends a drawing with further fields. `console.log` still prints the result as the drawing's text. */

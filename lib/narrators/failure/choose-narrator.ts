@@ -21,8 +21,8 @@ const narrators: Readonly<Record<Family, Narrator>> = {
   "two-phase commit": narratorFrom(commitAccount),
 };
 
-export const isFailureNarrator = (narrator: Narrator): boolean =>
-  narrator === callsNarrator || Object.values(narrators).includes(narrator);
+export const isFailureNarrator = ({ step }: Narrator): boolean =>
+  [callsNarrator, ...Object.values(narrators)].some((narrator) => narrator.step === step);
 
 /** Each step of sequential code is a stop, so a longer run is easier to read in the diagram. */
 const maxCallEvents = 250;

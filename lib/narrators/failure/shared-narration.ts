@@ -132,6 +132,11 @@ export function tellFault(step: NarratedStep): ReturnType<Narrator["step"]> {
   }
 }
 
+/** Lets a narrator end with what the clients have seen, in place of how the nodes stand. */
+export function withOutcome(narrator: Narrator, outcome: (end: NarratedMoment) => string): Narrator {
+  return { ...narrator, ending: (end) => ending(end, () => `In the end, ${outcome(end).replace(/\.$/, "")}.`) };
+}
+
 export function ending(end: NarratedMoment, standing: Account["standing"]): string {
   const failure = end.events.find(({ kind }) => kind === "violation");
   if (failure?.kind !== "violation" || failure.property === undefined) return standing(end);

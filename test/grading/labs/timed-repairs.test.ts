@@ -16,7 +16,7 @@ const cases = [
   [watchdog, "grows-in-one-leap", /10 s into a start that takes 10\.2 s.* Hint: A slow start and a stuck start/],
   [watchdog, "gives-up", /still answers `ping`.* Hint: The network works again/],
   [watchdog, "reset-when-blind", /1\.5 s in every 5\.5 s.* Hint: The blackouts keep coming back/],
-  [watchdog, "start-clock-runs-in-blackout", /which had started.* Hint: The last restart came during the blackout/],
+  [watchdog, "start-clock-runs-in-blackout", /after it had started.* Hint: The last restart came during the blackout/],
 ] as const;
 
 for (const [id, name, cause] of cases)

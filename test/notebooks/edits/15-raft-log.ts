@@ -103,4 +103,30 @@ export const edits: Edit[] = [
     replace: [["serial <= (", "serial === ("]],
     shows: /✗ with a late copy of an old request/,
   },
+  // The prepared runs sell the seat twice only because of the wrong rule.
+  {
+    invited: "figure-eight-explained",
+    cell: "figure-eight",
+    replace: [["checkRaft(byMajority);", 'showDoubleSale(raft);\nconsole.log("no double sale");']],
+    shows: /^no double sale/,
+  },
+  // Sessions survive a change of leader.
+  {
+    invited: "linearizable",
+    cell: "lost-answer",
+    replace: [
+      ['to: "client", nth: 1 })', 'to: "client", nth: 1 }), crash("A", { atMs: 200 })'],
+      ["untilMs: 1000", "untilMs: 3000"],
+      ['return { "client reads"', 'return { leader: "crashes", "client reads"'],
+    ],
+    run: "sessions",
+    shows: /appliesAll +crashes +xx +violation\s+appliesOnce +crashes +x +linearizable/,
+  },
+  // A leader that hears no replies commits nothing, although the others keep following it.
+  {
+    invited: "summary-text",
+    cell: "come-back-run",
+    replace: [["crash(crashing, { atMs: 200, restartAtMs: 900 })", 'cutLinks(["B", "C"], ["A"], { atMs: 0 })']],
+    shows: /is back[^]*A \(leader\).*\[x.*committed: 0/,
+  },
 ];

@@ -42,6 +42,19 @@ export function nodeColour(index: number): Colour {
   return slot < nodeColours ? (`n${slot + 1}` as Colour) : slot === nodeColours ? "ink" : "soft";
 }
 
+/** The palette index of a node named A to H, which is the same in every figure and run. */
+export const hueOfLetter = (name: string): number | undefined =>
+  /^[A-H]$/.test(name) ? "ABCDEFGH".indexOf(name) : undefined;
+
+/** Gives each name an index for `nodeColour`: A to H get their usual ones, and other names the unused ones, in order. */
+export function huesOf(names: readonly string[]): (name: string) => number {
+  const used = new Set(names.map(hueOfLetter));
+  const others = [...new Set(names)].filter((name) => hueOfLetter(name) === undefined);
+  const free = Array.from({ length: names.length }, (_, hue) => hue).filter((hue) => !used.has(hue));
+  const hues = new Map(others.map((name, index) => [name, free[index]]));
+  return (name) => hueOfLetter(name) ?? hues.get(name) ?? 0;
+}
+
 /** A colour's value in the light or the dark theme, for renderers without CSS variables. */
 export function colourValue(colour: Colour, theme: "light" | "dark"): string {
   return colours[colour][theme === "light" ? 1 : 2];

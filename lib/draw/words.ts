@@ -78,7 +78,10 @@ export function formatCompactData(value: Data | undefined, maxLength = 60): stri
   return truncate(text, maxLength);
 }
 
-const drawingStyle: ValueStyle = { text: (value) => (typeof value === "number" ? number(value, 6) : undefined) };
+const drawingStyle: ValueStyle = {
+  text: (value) => (typeof value === "number" ? number(value, 6) : undefined),
+  empty: "(empty)",
+};
 
 /** Formats a message or an operation, its kind first: `Pay amount 30`. */
 export function formatKindAndFields(value: Data, maxLength = 60): string {
@@ -119,6 +122,8 @@ export function shortMessageLabel(message: Data): string {
   if (firstField === undefined || otherFields.length > 1) return kind;
   const [name, value] = firstField;
   if (typeof value === "boolean") return value ? `${kind} ${name}` : `${kind}, not ${name}`;
+  // The id that the library gives a call, such as 1.3, would be read as its argument.
+  if (name === "id" && typeof value === "string" && /^\d+(?:\.\d+){1,2}$/.test(value)) return kind;
   if (typeof value === "string") return value.length <= 14 ? `${kind} ${value}` : kind;
   // Only a short kind, such as `Pay`, gets its number: after a long one, the number's meaning is usually unclear.
   return typeof value === "number" && kind.length <= 8 ? `${kind} ${number(value)}` : kind;

@@ -20,19 +20,22 @@ export interface ValueStyle {
   readonly padding?: string;
   /** Items of a list beyond this number are omitted. Default: no limit. */
   readonly itemsMax?: number;
+  /** Written for an item or a field whose text would be empty, such as a hole in a list. Default: nothing. */
+  readonly empty?: string;
 }
 
 /** Formats a value on one line. By default, lists are `[a, b]`, objects `{name: a}`, and the rest as by `String`. */
 export function formatValue(value: unknown, style: ValueStyle): string {
   const text = style.text(value);
   if (text !== undefined || typeof value !== "object" || value === null) return text ?? String(value);
-  const { bareName, padding = "", itemsMax } = style;
+  const { bareName, padding = "", itemsMax, empty = "" } = style;
   if (Array.isArray(value)) {
     const items = value.slice(0, itemsMax).map((item) => formatValue(item, style));
-    return `[${items.join(", ")}]`;
+    return `[${Array.from(items, (item) => item || empty).join(", ")}]`;
   }
   const fields = Object.entries(value).map(
-    ([name, item]) => `${bareName?.test(name) === false ? JSON.stringify(name) : name}: ${formatValue(item, style)}`,
+    ([name, item]) =>
+      `${bareName?.test(name) === false ? JSON.stringify(name) : name}: ${formatValue(item, style) || empty}`,
   );
   return fields.length === 0 ? "{}" : `{${padding}${fields.join(", ")}${padding}}`;
 }

@@ -75,7 +75,7 @@ function Note({ text }: { text: string }): JSX.Element {
   if (bounds === undefined) return <p class="verdicts-note">{text}</p>;
   return (
     <details class="verdicts-note">
-      <summary>Bounds</summary>
+      <summary>Which runs were checked</summary>
       {bounds}
     </details>
   );

@@ -1,10 +1,11 @@
 /** The layout of a graph's boxes: their cells in a grid, and how large its columns, rows and gaps are. */
+import { hueOfLetter } from "../theme";
 import { extent } from "../round";
 import type { Box } from "../space/labels";
 import type { Size } from "./geometry";
 import { boxAround, point } from "./geometry";
 import type { Graph, Vertex } from "./graph-options";
-import { arrowLabel, colourOf, hueOfLetter } from "./marks";
+import { arrowLabel, colourOf } from "./marks";
 import type { TextBlock } from "./text";
 import { textBlock, largest, stackBlocks, sum } from "./text";
 

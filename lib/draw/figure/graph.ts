@@ -1,4 +1,5 @@
 /** `figure.boxes` and `figure.states`: draws a graph with several spacings, and takes the best one that fits. */
+import { hueOfLetter } from "../theme";
 import type { Box } from "../space/labels";
 import { inside } from "../space/labels";
 import { centreOf, cornersOf, padded, point, union, xy } from "./geometry";
@@ -6,7 +7,7 @@ import type { Spacing } from "./graph-grid";
 import { assignCells, groupHeading, groupPadding, placeBoxes, vertexText } from "./graph-grid";
 import type { Graph, Vertex } from "./graph-options";
 import { cornerRadius, Router } from "./graph-routes";
-import { cardPaint, colourOf, describeArrow, drawArrow, drawDownMarker, hueOfLetter, toneWord } from "./marks";
+import { cardPaint, colourOf, describeArrow, drawArrow, drawDownMarker, toneWord } from "./marks";
 import type { FigureKind } from "./drawing-surface";
 import { Sheet } from "./drawing-surface";
 import { textBlock, largest, sum, withDetails } from "./text";

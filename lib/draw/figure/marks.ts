@@ -4,7 +4,7 @@
  */
 import type { Box } from "../space/labels";
 import type { Colour } from "../theme";
-import { nodeColour, nodeColours } from "../theme";
+import { huesOf, nodeColour, nodeColours } from "../theme";
 import type { Curve, Point } from "./geometry";
 import { boxBeside, boxAround, centreOf, clipCurve, direction, distance, movePoint, normal } from "./geometry";
 import { lerp, partOf, point, pointOn, pointsOn, square, xy } from "./geometry";
@@ -27,17 +27,10 @@ export const isColoured = (tone: Tone | undefined): boolean =>
 export const toneWord = (tone: Tone | undefined): string | false =>
   typeof tone === "string" && tone !== "plain" && (tone === "focus" ? "highlighted" : tone);
 
-/** The palette index that a node named A to H has in diagrams. */
-export const hueOfLetter = (name: string): number | undefined =>
-  /^[A-H]$/.test(name) ? "ABCDEFGH".indexOf(name) : undefined;
-
-/** Assigns each name a colour: A to H get their usual colours, and other names get the unused ones, in order. */
+/** Assigns each name the colour that it has in a run of these nodes. */
 export function paletteOf(items: readonly { readonly name: string }[]): (name: string) => Colour {
-  const names = [...new Set(items.map(({ name }) => name))];
-  const usedHues = names.map(hueOfLetter);
-  const freeHues = Array.from({ length: nodeColours + 2 }, (_, hue) => hue).filter((hue) => !usedHues.includes(hue));
-  const otherNames = names.filter((name) => hueOfLetter(name) === undefined);
-  return (name) => nodeColour(hueOfLetter(name) ?? freeHues[otherNames.indexOf(name) % freeHues.length]!);
+  const hueOf = huesOf(items.map(({ name }) => name));
+  return (name) => nodeColour(hueOf(name));
 }
 
 /** The options common to a node, a row and a box. An item that is `down` is grey, with a red cross. */

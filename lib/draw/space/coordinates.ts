@@ -2,6 +2,7 @@
  * Computes the coordinates of a space-time diagram from its plan: the resolved options and the run's drawable items
  * (its story). Each node has a column, called a lane; a wall is the barrier drawn for cut links.
  */
+import { huesOf } from "../theme";
 import type { NodeId } from "../../protocol";
 import { truncateToWidth, wrapped } from "../measure";
 import { tenth } from "../round";
@@ -98,10 +99,11 @@ function scalePlan(plan: Plan): ScaledPlan {
   const laneWidth = (width - margin.left - margin.right) / nodes.length;
   // With very many nodes, only every nth is labelled.
   const labelInterval = Math.ceil(24 / laneWidth);
+  const hueOf = huesOf(story.nodes);
   const lanes = nodes.map((name, index) => ({
     name: index % labelInterval === 0 ? truncateToWidth(name, laneWidth * labelInterval - 6, 14, true) : "",
     x: Math.round(margin.left + laneWidth * (index + 0.5)),
-    colour: Math.max(0, story.nodes.indexOf(name)),
+    colour: hueOf(name),
   }));
   const laneOf = new Map(nodes.map((name, index) => [name, index]));
   const stories = plan.beside ? [story, plan.beside] : [story];

@@ -1,5 +1,5 @@
 /** Tells a failing run of sequential code and services: each call with its arguments, its result and what it changed. */
-import type { NarratedMoment, NarratedStep, Narrator } from "../../draw/narration/narrator";
+import type { NarratedMoment, NarratedStep, Narrator, Sentence } from "../../draw/narration/narrator";
 import { tell } from "../../draw/narration/shared-sentences";
 import { formatCompactData, splitCamelCase } from "../../draw/words";
 import { sameData } from "../../model/data";
@@ -26,10 +26,14 @@ function changes({ node, before, after }: NarratedStep): string | undefined {
   return changed.length > 0 ? `Now ${node} has ${fieldsText(changed)}.` : undefined;
 }
 
-function lateReply({ node, before, received }: NarratedStep): string | undefined {
-  if (!received?.request || before.calls(node).some(({ message }) => message.id === received.message.id))
-    return undefined;
-  return "It is not waiting for this answer.";
+/** A reply with the call that it answers, since a bare result such as “true” says nothing. */
+function tellReply(step: NarratedStep): Sentence | undefined {
+  const { node, before, after, received, sent } = step;
+  if (!received?.request) return undefined;
+  const gets = `${node} gets ${received.from}'s reply to “${label(received.request)}”: “${after.label(received)}”.`;
+  const isAwaited = before.calls(node).some(({ message }) => message.id === received.message.id);
+  const sends = sent.length > 0 && tell.call({ ...step, received: undefined })!.text;
+  return { text: [gets, !isAwaited && `${node} is not waiting for it.`, sends].filter(Boolean).join(" ") };
 }
 
 function tellStep(step: NarratedStep): ReturnType<Narrator["step"]> {
@@ -47,8 +51,8 @@ function tellStep(step: NarratedStep): ReturnType<Narrator["step"]> {
     };
   }
   if (event.kind !== "start" && event.kind !== "deliver" && event.kind !== "timer") return tellFault(step);
-  const call = tell.call(step);
-  const text = [tell.fault(step)?.text, call?.text, lateReply(step), changes(step)].filter(Boolean).join(" ");
+  const call = tellReply(step) ?? tell.call(step);
+  const text = [tell.fault(step)?.text, call?.text, changes(step)].filter(Boolean).join(" ");
   return text === "" ? null : { ...call, text };
 }
 

@@ -42,6 +42,8 @@ export interface Stage extends SampledRun, Layout {
   /** Whether utilisation and capacity are written out, for an estimate. */
   readonly hasMetrics: boolean;
   readonly usersPerDot: number;
+  /** The users per second at the top of the chart. */
+  readonly mostUsers: number;
   /** How many waiting jobs one mark in the queue stands for, so that the longest backlog fits. */
   readonly jobsPerMark: number;
   /** In the order of their arrival. */
@@ -54,8 +56,11 @@ export const speedOf = ({ flow }: Layout): number => (flow.isDown ? 0.34 : 0.5);
 /** The second that is in progress at this time, or that ends with it. */
 export const secondUpTo = (ms: Millis): number => Math.max(0, Math.ceil(ms / 1000) - 1);
 
-export const mostUsersOf = (runs: readonly ServiceResult[]): number =>
+const mostUsersOf = (runs: readonly ServiceResult[]): number =>
   Math.max(1, ...runs.flatMap((run) => secondsOf(run).map((second) => usersAt(run, "users", second))));
+
+/** Arrivals are random, so a second may have up to about three standard deviations more than the mean. */
+const withRandomPeaks = (perSecond: number): number => 10 * Math.ceil((perSecond + 3 * Math.sqrt(perSecond)) / 10);
 
 const hasFailed = ({ ending }: Visit): boolean => ending === "lost" || ending === "rejected";
 
@@ -126,6 +131,7 @@ export function stageOf(model: ServiceModel, width: number, isBefore = false): S
     compared,
     hasMetrics: model.verdict !== undefined,
     usersPerDot: model.sample?.usersPerDot ?? Math.ceil(mostUsersOf(compared) / 50),
+    mostUsers: Math.max(mostUsersOf(compared), model.scaleUpTo ? withRandomPeaks(model.scaleUpTo) : 0),
     jobsPerMark: jobsPerMarkIn(layout, compared),
     legs: legs?.toSorted((one, other) => one.arrivedMs - other.arrivedMs) ?? [],
   };

@@ -4,6 +4,7 @@ import { roundUp } from "../../draw/round";
 import type { Colour } from "../../draw/theme";
 import type { ServiceEvent, ServiceResult } from "../result";
 import { clamp } from "./geometry";
+import type { Area } from "./geometry";
 import { queueOf, secondsOf, sumOf, usersAt } from "./aggregate-results";
 import type { UserCount } from "./aggregate-results";
 import { headlineAt } from "./headline-metrics";
@@ -11,7 +12,6 @@ import { paintNotes } from "./label-placement";
 import type { Note } from "./label-placement";
 import { bold, fromLeft, fromRight, label, line, panel, path, widthOf } from "./shapes";
 import type { Panel } from "./shapes";
-import { mostUsersOf } from "./animation";
 import type { Stage } from "./animation";
 import { amount } from "./words";
 
@@ -53,7 +53,11 @@ const flags: { readonly [Kind in ServiceEvent["kind"]]?: string } = {
 };
 
 /** How the users fared or, if nearly all get a reply in time while jobs pile up, the backlog. */
-function contentOf({ result, before, compared }: Stage): { title: string; most: number; series: readonly Bars[] } {
+function contentOf({ result, before, compared, mostUsers }: Stage): {
+  title: string;
+  most: number;
+  series: readonly Bars[];
+} {
   const backlogOf = (run: ServiceResult | undefined): readonly number[] => (run && queueOf(run)?.waiting) ?? [];
   const most = Math.max(0, ...compared.flatMap(backlogOf));
   const kinds = Object.values(result.requests);
@@ -67,7 +71,7 @@ function contentOf({ result, before, compared }: Stage): { title: string; most: 
   }
   const valuesOf = (count: UserCount): number[] => secondsOf(result).map((second) => usersAt(result, count, second));
   const series = outcomes.map((outcome) => ({ ...outcome, values: valuesOf(outcome.count) }));
-  return { title: "Users", most: mostUsersOf(compared), series };
+  return { title: "Users", most: mostUsers, series };
 }
 
 const lengthOf = ({ width, flow }: Stage): number => width - 4 - (flow.isDown ? 0 : headlineWidth);
@@ -107,6 +111,13 @@ function paintBars(stage: Stage, revealed: number): readonly Shape[] {
   return shapes;
 }
 
+/** What a bar of full height stands for. Without it, more traffic would look the same. */
+function scaleOf(stage: Stage): { readonly text: string; readonly area: Area } {
+  const { title, most } = contentOf(stage);
+  const text = `${amount(most)} ${title === "Users" ? "per second" : "jobs"}`;
+  return { text, area: { x: lengthOf(stage) + 2 - widthOf(text), y: 2, width: widthOf(text), height: 14 } };
+}
+
 function paintEvents(stage: Stage, revealed: number): readonly Shape[] {
   const events = stage.result.events.filter(({ kind, atMs }) => flags[kind] && atMs < 1000 * (revealed + 1));
   const notes = [...new Map(events.map((event) => [event.atMs, event])).values()].map(({ kind, atMs }): Note => ({
@@ -115,9 +126,12 @@ function paintEvents(stage: Stage, revealed: number): readonly Shape[] {
     beside: { x: xOf(stage, atMs / 1000), y: 17, width: 0, height: 0 },
     sides: ["above"],
   }));
+  const scale = scaleOf(stage);
   return [
     line(notes.map(({ beside }) => path`M${beside.x} 16V${floor}`).join(""), "ink", { opacity: 0.6 }),
-    ...paintNotes(notes, [], { width: lengthOf(stage), height: floor }),
+    line(path`M2 ${floor - barsHeight}h${lengthOf(stage)}`, "line", { "stroke-dasharray": "2 3" }),
+    label(lengthOf(stage) + 2, floor - barsHeight - 4, scale.text, "soft", fromRight),
+    ...paintNotes(notes, [scale.area], { width: lengthOf(stage), height: floor }),
   ];
 }
 

@@ -16,6 +16,8 @@ export interface HeadlineFigure {
 export interface ServiceModel extends SampledRun {
   readonly title?: string | undefined;
   readonly begin?: "start" | "worst" | undefined;
+  /** The requests per second for which the chart has room, at least. */
+  readonly scaleUpTo?: number | undefined;
   readonly before?: ServiceResult | undefined;
   readonly beforeSample?: Sample | undefined;
   /** A judge's metrics, which replace the usual ones, and its sentence. */

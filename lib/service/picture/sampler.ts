@@ -17,12 +17,16 @@ const mostCandidates = 12;
 const mostVisits = 6;
 const drawnSpans = new Set<Span["name"]>(["web", "cache.get", "db.read", "db.write", "queue.put"]);
 
-/** It depends only on the scene, so all designs in one scene share it. */
-export function usersPerDotIn(scene: ServiceScene): number {
+/**
+ * It depends only on the scene, so all designs in one scene share it.
+ * @param scaleUpTo the requests per second up to which a dot stays one request, in a run of at most a minute
+ */
+export function usersPerDotIn(scene: ServiceScene, scaleUpTo = 0): number {
   const { requests, load, spike, seconds } = readScene(scene);
   const usual = load * sumOf(requests, ({ perSecond }) => perSecond);
   const spiking = requests.filter(({ name }) => (spike?.only ?? name) === name);
   const extra = load * Math.max(0, (spike?.times ?? 1) - 1) * sumOf(spiking, ({ perSecond }) => perSecond);
+  if (usual + extra <= scaleUpTo && seconds <= 60) return 1;
   const inAll = usual * seconds + extra * Math.min(seconds, (spike?.forMs ?? 0) / 1000);
   const least = Math.max(1, usual / mostDots.usual, (usual + extra) / mostDots.spike, inAll / mostDots.inAll);
   return least > 10 ? 5 * Math.ceil(least / 5) : Math.ceil(least);

@@ -238,11 +238,11 @@ function verdictFromFinding(
 ): VerdictFields {
   const path = search.pathToFinding(property, state);
   const diagnosis = property.kind === "canAlwaysReach" ? search.stuck(property, state) : undefined;
-  const stepsText = `after ${counted(path.length - 1, "step")}`;
+  const stepsText = counted(path.length - 1, "step");
   const verdictFields: VerdictFields =
     property.kind === "sometimes"
-      ? { outcome: "held", text: `happens ${stepsText}` }
-      : { outcome: "violated", text: `violated ${stepsText}` };
+      ? { outcome: "held", text: `can happen, as a run of ${stepsText} shows` }
+      : { outcome: "violated", text: `violated after ${stepsText}` };
   try {
     return {
       ...verdictFields,

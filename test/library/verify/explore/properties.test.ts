@@ -58,7 +58,7 @@ describe("sometimes", () => {
   test("holds where it happens once, and shows how", () => {
     const found = explore({ model: counter(9), properties: [claim("sometimes", ({ n }) => n === 4)] });
     expect(found.holds).toBe(true);
-    expect(found.verdicts[0]).toMatchObject({ outcome: "held", text: "happens after 2 steps" });
+    expect(found.verdicts[0]).toMatchObject({ outcome: "held", text: "can happen, as a run of 2 steps shows" });
     expect(found.verdicts[0]!.run?.lines).toEqual(["add 2: n = 2", "add 2: n = 4"]);
     expect(found.counterexample).toBeUndefined();
   });

@@ -71,7 +71,7 @@ function fault(step: Step): Sentence | undefined {
 }
 
 /** Messages with their receivers: `“put” to A and B`. */
-function addressed(messages: readonly NarratedMessage[], { name, label }: Moment): string {
+export function addressed(messages: readonly NarratedMessage[], { name, label }: Moment): string {
   const receiversOf = (text: string): string[] =>
     messages.filter((one) => label(one) === text).map(({ to }) => name(to));
   return [...new Set(messages.map(label))].map((text) => `“${text}” to ${list(receiversOf(text))}`).join(", and ");

@@ -1,6 +1,6 @@
 /** Tells a failing run of sequential code and services: each call with its arguments, its result and what it changed. */
 import type { NarratedMoment, NarratedStep, Narrator, Sentence } from "../../draw/narration/narrator";
-import { tell } from "../../draw/narration/shared-sentences";
+import { addressed, tell } from "../../draw/narration/shared-sentences";
 import { formatCompactData, splitCamelCase } from "../../draw/words";
 import { sameData } from "../../model/data";
 import { ownFields } from "../../model/strip-internal-fields";
@@ -30,10 +30,10 @@ function changes({ node, before, after }: NarratedStep): string | undefined {
 function tellReply(step: NarratedStep): Sentence | undefined {
   const { node, before, after, received, sent } = step;
   if (!received?.request) return undefined;
-  const gets = `${node} gets ${received.from}'s reply to “${label(received.request)}”: “${after.label(received)}”.`;
+  const gets = `${node} gets ${received.from}'s reply to “${label(received.request)}”: “${after.label(received)}”`;
   const isAwaited = before.calls(node).some(({ message }) => message.id === received.message.id);
-  const sends = sent.length > 0 && tell.call({ ...step, received: undefined })!.text;
-  return { text: [gets, !isAwaited && `${node} is not waiting for it.`, sends].filter(Boolean).join(" ") };
+  if (!isAwaited) return { text: `${gets}, but is not waiting for it.` };
+  return { text: sent.length > 0 ? `${gets}, and sends ${addressed(sent, after)}.` : `${gets}.` };
 }
 
 function tellStep(step: NarratedStep): ReturnType<Narrator["step"]> {

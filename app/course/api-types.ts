@@ -273,8 +273,13 @@ export interface ExerciseState {
   readonly stageTitles?: readonly string[];
   /** Whether every check is thorough, as in a repair. */
   readonly hasOneCheck?: boolean;
-  /** The steps of a lab. `hasCode` is false where a step's stage has not been released. */
-  readonly steps?: readonly (LadderStep & { readonly hasCode: boolean })[];
+  /**
+   * The steps of a lab, or the complaints of a repair. `hasCode` is false where a step's stage has not been released.
+   * `hintsShown` counts a complaint's opened hints.
+   */
+  readonly steps?: readonly (LadderStep & { readonly hasCode: boolean; readonly hintsShown?: number })[];
+  /** The complaint of a repair that the learner works on. The hints are this complaint's. */
+  readonly complaint?: { readonly number: number; readonly count: number; readonly goal: string };
   /** The checked versions of an answer with stages, oldest first. Their texts are among the answer's backups. */
   readonly checked?: readonly CheckedVersion[];
 }

@@ -1,6 +1,7 @@
 /** Writes a static site's HTML: prerendered chapters and a home page, which can be read before any script has run. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { grading } from "distlab";
 import { Prerenderer, clientRenderedPage } from "../course/prerender";
 import { fingerprintOf } from "../notebook/fingerprint";
 import type { ChapterHydrationData } from "../course/api-types";
@@ -26,6 +27,7 @@ function initialExerciseState(
 ): ChapterHydrationData["exercises"] {
   if (stub === null) return [];
   const file = { id, path: `exercises/${id}.ts`, content: stub, version: fingerprintOf(stub), pristine: true, task };
+  const steps = grading.stepsOf(stages);
   const state = {
     id,
     kind,
@@ -36,6 +38,7 @@ function initialExerciseState(
     hintCount: hints.length,
     ...(choices && { choices }),
     ...(stages && { stage: { number: 1, count: stages.length, title: stages[0]!.title } }),
+    ...(steps[0]?.group && { complaint: { number: 1, count: steps.length, goal: steps[0].goal } }),
   };
   // `keptCount` counts the answer's backups, and `last` is its last check.
   return [{ file: { ...file, keptCount: 0 }, state: { ...state, solutionShown: false, last: null } }];

@@ -11,11 +11,12 @@ import { withDiagnosis } from "./hints";
 import type { CheckResult, Diagnosis, ExerciseResult, Slip } from "./result";
 import { exerciseResult, notJudgedMessage, unjudgedBy, upToStage } from "./score";
 import type { Outline } from "./score";
-import { failureOfStep, startedFrom } from "./stages";
+import { failureOfStep, isOfRepair, startedFrom, stepsOf } from "./stages";
 import { steppedCase } from "./feedback/stepped-case";
 import { withLines } from "./feedback/storyboard-line-numbers";
 import { isLab, judgeLab } from "./processes/parallel-lab-judging";
 import type { LabScheduleOptions, StartJudge } from "./processes/parallel-lab-judging";
+import { judgeComplaints } from "./processes/judge-complaints";
 import { judgeWithLadder } from "./processes/judge-lab-steps";
 import { emptyJudgeReport, tookLonger } from "./processes/messages";
 import type {
@@ -194,7 +195,9 @@ export async function checkAnswer(
     compiled.kind === "refused"
       ? () => Promise.resolve({ ...emptyJudgeReport(), problems: [...compiled.problems] })
       : judgesOf(parts, answer, { script: compiled.script, ...judgement }, { timeMsMax, memoryMbMax });
-  const judgeStages = drawings === "none" ? judgeLab : judgeWithLadder;
+  const steps = stepsOf(answer.exercise.stages);
+  const judgeWithTicks = isOfRepair(steps) ? judgeComplaints.bind(null, steps) : judgeWithLadder;
+  const judgeStages = drawings === "none" ? judgeLab : judgeWithTicks;
   const report =
     isLab(exercise) && (only ?? verdictOf ?? seed) === undefined
       ? await judgeStages(start, exercise, options, (own) => resultsOf(own, instrumented?.file))

@@ -7,7 +7,7 @@ import { servicePicture } from "../service/picture/static-picture";
 import { checkFile } from "./check-file";
 import { judgeImplementation } from "./implementation";
 import { courseRoot, learnersAnswer, loadExercise } from "./loader";
-import { hintOfRun } from "./stages";
+import { isOfRepair, stepsOf } from "./stages";
 import type { ExerciseResult } from "./result";
 import { resultBundles } from "./feedback/shown-result";
 import { checkMimeType } from "./result";
@@ -44,12 +44,24 @@ export async function check<Id extends ExerciseId>(
 type RecordedCheck = (root: string, id: string, path: string, isQuick: boolean) => Promise<ExerciseResult | null>;
 
 /** For each exercise, what its last check in this kernel has found. */
-const lastResults = new Map<string, { readonly hint: number | undefined; readonly first: string | undefined }>();
+const lastResults = new Map<string, Finding>();
+
+interface Finding {
+  /** The number of the hint that fits the failure. */
+  readonly hint: number | undefined;
+  /** A programming mistake, which must be repaired before any hint helps. */
+  readonly slip: string | undefined;
+  /** In a repair: the number of the complaint that is open. */
+  readonly complaint: number | undefined;
+}
 
 function showResult(result: ExerciseResult): void {
-  const { id, slip, hintOrder } = result;
-  const first = slip && slip.kind !== "stub" ? explainSlip(slip) : hintOfRun(result);
-  lastResults.set(id, { hint: hintOrder?.[0], first });
+  const { id, slip, hintOrder, ladder } = result;
+  lastResults.set(id, {
+    hint: hintOrder?.[0],
+    slip: slip && slip.kind !== "stub" ? explainSlip(slip) : undefined,
+    complaint: ladder?.current ?? lastResults.get(id)?.complaint,
+  });
   const [textBundle, ...pictures] = resultBundles(result);
   if (textBundle !== undefined)
     show({ toMimeBundle: () => textBundle, toString: () => String(textBundle["text/plain"]) });
@@ -65,12 +77,14 @@ function showResult(result: ExerciseResult): void {
 }
 
 /**
- * Shows the first hints of an exercise.
+ * Shows the first hints of an exercise. In a repair, they are those of the complaint that the last `check` has brought.
  * @param count how many hints to show, from 1. Default: only the hint for what the last `check` found, or the first
  * @throws Error where there is no such exercise
  */
 export function hint<Id extends ExerciseId>(id: Id, count?: number): void {
-  const { hints } = loadExercise(courseRoot(), id);
+  const exercise = loadExercise(courseRoot(), id);
+  const steps = stepsOf(exercise.stages);
+  const { hints } = isOfRepair(steps) ? steps[(lastResults.get(id)?.complaint ?? 1) - 1]! : exercise;
   if (count !== undefined && !(Number.isInteger(count) && count >= 1))
     throw new RangeError(`count is ${count}; it must be a whole number, 1 or more`);
   const last = count ?? lastResults.get(id)?.hint ?? 1;
@@ -81,7 +95,7 @@ export function hint<Id extends ExerciseId>(id: Id, count?: number): void {
     // An output with no rich formats, only plain text.
     textual(
       () => ({}),
-      () => (count === undefined && lastResults.get(id)?.first) || lines.join("\n"),
+      () => (count === undefined && lastResults.get(id)?.slip) || lines.join("\n"),
     ),
   );
 }

@@ -54,9 +54,12 @@ function suggestions(result: grading.ExerciseResult, full: boolean): readonly Su
   if (showsSeed) list.push({ label: "This seed again:", command: `check ${id} ${replayFlags(failure, checks)}` });
   if (result.isQuick && result.score > 0) list.push({ label: "For the points:", command: `check ${id} --thorough` });
   if (result.caseCode !== undefined && !stages) list.push({ label: "This case as a program:", command: `debug ${id}` });
-  if (ladder?.current !== undefined) list.push({ label: "More help:", command: `hint ${id} --step ${ladder.current}` });
+  // A repair's `hint` knows the open complaint.
+  const isOfLab = ladder?.steps[0]?.group === undefined;
+  if (isOfLab && ladder?.current !== undefined)
+    list.push({ label: "More help:", command: `hint ${id} --step ${ladder.current}` });
   else if (!result.passed) list.push({ label: "More help:", command: `hint ${id}` });
-  if (ladder?.furthest !== undefined)
+  if (isOfLab && ladder?.furthest !== undefined)
     list.push({ label: "The step that you had reached:", command: `hint ${id} --step ${ladder.furthest}` });
   return list;
 }

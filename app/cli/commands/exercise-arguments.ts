@@ -167,5 +167,7 @@ export function resolveStep({ root }: Context, id: string, arg: string): grading
   const steps = grading.stepsOf(grading.loadExercise(root, id).stages);
   const step = steps.find(({ number }) => String(number) === arg);
   if (step !== undefined) return step;
-  throw new UsageError(`--step is ${arg}; ${id} has ${steps.length === 0 ? "no steps" : `steps 1 to ${steps.length}`}`);
+  throw new UsageError(
+    `--step is ${arg}; ${id} has ${steps.length === 0 ? "no steps" : `${steps[0]!.group ? "complaints" : "steps"} 1 to ${steps.length}`}`,
+  );
 }

@@ -22,7 +22,7 @@ export function define(command: Command, context: Context): void {
     .argument("<id>", "NN-slug/name")
     .option("--show", "show it even if you have not passed the exercise")
     .option("--continue", "in an exercise with stages, go on from the solution of your stage; your file is kept")
-    .addOption(new Option("--step <number>", "show only what one step of a lab changes").conflicts("continue"))
+    .addOption(new Option("--step <number>", "show only the code of one step or complaint").conflicts("continue"))
     .action((arg: string, flags: Flags) => showSolution(arg, flags, context));
 }
 
@@ -52,7 +52,9 @@ async function showSolution(arg: string, flags: Flags, context: Context): Promis
     throw new CommandError(`${id} has not been passed yet`, remedy);
   }
   if (step !== undefined) {
-    out.line(`Step ${step.number}: ${step.goal}\nIn the course's solution, it adds (+) and removes (-) these lines:\n`);
+    const heading = `${step.group ? "Complaint" : "Step"} ${step.number}: ${step.goal}`;
+    const subject = step.group ? "For it, the course's solution" : "In the course's solution, it";
+    out.line(`${heading}\n${subject} adds (+) and removes (-) these lines:\n`);
     return out.write(solution.content);
   }
   const { stage } = solution;

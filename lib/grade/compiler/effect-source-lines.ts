@@ -7,9 +7,13 @@ import type ts from "typescript";
 import type { Origins, Probe } from "./program";
 import type { Compiler } from "./types";
 
-/** Wraps each ordinary function's body in calls of the observer's `push` and `pop`. Line numbers are preserved. */
+/**
+ * Wraps each ordinary function's body in calls of the observer's `push` and `pop`. Generators take turns, so each keeps
+ * a frame of its own instead, which it hands to `suspend` and `resume` around each `yield*`. Line numbers are preserved.
+ */
 export function withCallStack(typescript: Compiler, code: string, observer: string): string {
   const tree = typescript.createSourceFile("answer.ts", code, typescript.ScriptTarget.ES2022, true);
+  const frame = `${observer}$frame`;
   let result = "";
   let copiedUpTo = 0;
   const insert = (offset: number, text: string): void => {
@@ -21,6 +25,15 @@ export function withCallStack(typescript: Compiler, code: string, observer: stri
     const owner = node.parent as ts.FunctionLikeDeclaration | undefined;
     const isBody =
       owner?.body === node && typescript.isFunctionLike(owner) && !typescript.isConstructorDeclaration(owner);
+    if (typescript.isYieldExpression(node) && node.asteriskToken && node.expression) {
+      const steps = node.expression;
+      const callsHelper = typescript.isCallExpression(steps) && typescript.isIdentifier(steps.expression);
+      insert(node.getStart(), `${observer}.resume(${frame},`);
+      insert(steps.getStart(), `${observer}.suspend(${frame},${callsHelper},`);
+      visit(steps);
+      return insert(node.end, "))");
+    }
+    if (isBody && owner.asteriskToken) insert(node.getStart() + 1, `const ${frame}=${observer}.frame();`);
     if (!isBody || owner.asteriskToken) return typescript.forEachChild(node, visit);
     const isBlock = typescript.isBlock(node);
     insert(
@@ -34,6 +47,12 @@ export function withCallStack(typescript: Compiler, code: string, observer: stri
   return result + code.slice(copiedUpTo);
 }
 
+/** A running generator: the site of its last `yield*`, and that of the outermost `yield*` that has led to it, or -1. */
+interface Frame {
+  site: number;
+  readonly caller: number;
+}
+
 /** Creates the origin tracker. Embedded in the compiled answer as source text, so it must be self-contained. */
 export function makeOrigins() {
   // The budget stops tracking in a long loop over a large state.
@@ -43,6 +62,9 @@ export function makeOrigins() {
     ...counters,
     /** The call stack: the site of each call that has not yet returned. */
     callers: [] as number[],
+    /** The caller of the generator that has just yielded, and that of the generator that is about to begin. */
+    suspendedCaller: -1,
+    nextCaller: -1,
     /** Each watched field's latest JSON, by a key such as `state.log`. */
     texts: new Map<string, string>(),
     origins: {} as Origins,
@@ -68,7 +90,11 @@ export function makeOrigins() {
   const recordChanges = (): boolean => {
     if (tracking.probe === undefined || isProbing || tracking.jsonCharactersLeft < 0) return false;
     isProbing = true;
-    const origin = [tracking.site, tracking.callers.at(-1) ?? -1, -tracking.jsonCharactersLeft] as const;
+    const origin = [
+      tracking.site,
+      tracking.callers.at(-1) ?? tracking.suspendedCaller,
+      -tracking.jsonCharactersLeft,
+    ] as const;
     try {
       const { effects, state, view } = tracking.probe();
       while (tracking.effects < effects) tracking.origins[`effect ${tracking.effects++}`] = origin;
@@ -85,6 +111,20 @@ export function makeOrigins() {
     /** Called before each statement, with the index of its counter. */
     ran(site: number): void {
       if (recordChanges()) tracking.origins["error"] = [(tracking.site = site), tracking.callers.at(-1) ?? -1];
+      tracking.suspendedCaller = tracking.nextCaller = -1;
+    },
+    frame: (): Frame => ({ site: -1, caller: tracking.nextCaller }),
+    suspend<Steps>(frame: Frame, callsHelper: boolean, steps: Steps): Steps {
+      frame.site = tracking.site;
+      tracking.suspendedCaller = frame.caller;
+      if (callsHelper) tracking.nextCaller = frame.caller >= 0 ? frame.caller : frame.site;
+      return steps;
+    },
+    resume<Result>(frame: Frame, result: Result): Result {
+      if (recordChanges() && frame.site >= 0) tracking.site = frame.site;
+      tracking.suspendedCaller = frame.caller;
+      tracking.nextCaller = -1;
+      return result;
     },
     /** `push` and `pop` are called when one of the answer's functions begins and ends. */
     push: (): void => void (recordChanges() && tracking.callers.push(tracking.site)),

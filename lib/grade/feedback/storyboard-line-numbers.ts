@@ -44,7 +44,7 @@ export function withLines(
   const withLineNumber = ({ origin, ...action }: StoryAction): StoryAction => {
     const location = lookUpOrigin(origin);
     const [line, calledFrom = line] = Array.isArray(location)
-      ? [lineOf(location[0]), isInHelper(location[0]) ? lineOf(location[1]) : undefined]
+      ? [lineOf(location[0]), storyboard.isInWords || isInHelper(location[0]) ? lineOf(location[1]) : undefined]
       : [];
     return line === undefined ? action : { ...action, line, ...(calledFrom !== line && { calledFrom: calledFrom! }) };
   };

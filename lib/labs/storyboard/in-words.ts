@@ -3,6 +3,7 @@
  * no part of the failure are left out, and the middle of what repeats.
  */
 import { sameData } from "../../model/data";
+import { ownFields } from "../../model/strip-internal-fields";
 import type { Data } from "../../protocol";
 import { kindOf } from "../../step";
 import { truncate } from "../../text/truncate";
@@ -173,9 +174,19 @@ function phraseOf({ peer, request, result }: RunMove, words: LabWords): readonly
 
 const valueText = (value: Data): string => briefData(value, 60);
 
+/** Says what a server had saved, if it has a state of its own. */
+function restartText({ diskBefore, after }: RunMove["step"]): string {
+  // Sequential code saves its count of boots beside the data.
+  const disk = fieldsOf(diskBefore);
+  const saved = "boot" in disk && "data" in disk ? disk["data"]! : diskBefore;
+  if (saved !== null) return `restarts with what it had saved, ${valueText(saved)}`;
+  return Object.keys(fieldsOf(ownFields(after))).length > 0 ? "restarts with nothing saved" : "restarts";
+}
+
 function textOf(move: RunMove, words: LabWords, clients: StorySource["clients"]): string {
   const { kind, result, request, lateAfter, isUnawaited, step } = move;
-  if (kind === "crash" || kind === "restart") return kind === "crash" ? "crashes" : "restarts";
+  if (kind === "crash") return "crashes";
+  if (kind === "restart") return restartText(step);
   if (kind === "answer" && !clients.has(move.peer)) return "acknowledges it";
   if (kind === "answer") return result === null ? "answers the client" : `answers ${valueText(result)}`;
   const [phrase, meaning] = phraseOf(move, words);

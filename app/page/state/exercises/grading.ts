@@ -19,7 +19,10 @@ export type GradingPhase =
 export function describeVerdict(result: course.ExerciseResult): string {
   const { passed, checks, problems } = result;
   const step = result.ladder?.steps.find(({ number }) => number === result.ladder?.current);
-  if (step && !result.slip) return `${scoreSummary(result)}. Step ${step.number} fails: ${step.goal}`;
+  if (step && !result.slip) {
+    const subject = step.group ? `Complaint ${step.number}` : `Step ${step.number} fails`;
+    return `${scoreSummary(result)}. ${subject}: ${step.goal}`;
+  }
   if (passed) return `Passed: ${scoreSummary(result)}. ${predictionVerdict(result) ?? ""}`.trim();
   const failedCheck = checks.find((check) => !check.passed && check.name === (result.focus ?? check.name));
   const reason =

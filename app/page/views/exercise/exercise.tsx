@@ -2,6 +2,7 @@
 import { useComputed } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { rulesHeading } from "../../../course/task-comment";
 import { parsePredictionAnswer, taskForButtons } from "../../model/prediction-answer";
 import type { OpenChapter } from "../../state/chapter/chapter";
 import { isSchedule } from "../../player/moves-in-source";
@@ -113,7 +114,9 @@ function TaskDescription({ exercise, chapter, cellId, hasButtons = false }: Task
   // Collapsed, because the chapter's text above already summarises the task.
   return (
     <details class="task">
-      <summary>Before you start: the exact rules</summary>
+      <summary>
+        {task.includes(rulesHeading) ? "The task and all its rules" : "Before you start: the exact rules"}
+      </summary>
       {prose}
     </details>
   );

@@ -15,7 +15,10 @@ import { lazyComponent } from "../common/lazy-component";
 const Workbench = lazyComponent(async () => (await import("../../workbench/workbench")).Workbench);
 
 export function LabBar({ session: { chapter, cellId, exercise, grading } }: { session: ExerciseSession }): JSX.Element {
-  const { stage, passed } = grading.state.value ?? {};
+  const { stage, complaint, passed } = grading.state.value ?? {};
+  const position = complaint
+    ? `Complaint ${complaint.number} of ${complaint.count}: ${complaint.goal}`
+    : stage && `Stage ${stage.number} of ${stage.count}: ${stage.title}`;
   // "newer" is a save conflict: the answer's file was also changed elsewhere.
   const isUnsaved = ["newer", "failed"].includes(exercise.state.value.kind);
   return (
@@ -23,7 +26,7 @@ export function LabBar({ session: { chapter, cellId, exercise, grading } }: { se
       <a class="open-workbench" href={workbenchAddress(chapter.id, exercise.id)}>
         Open the workbench
       </a>
-      {stage === undefined || passed ? null : <span>{`Stage ${stage.number} of ${stage.count}: ${stage.title}`}</span>}
+      {position === undefined || passed ? null : <span>{position}</span>}
       <Points grading={grading} />
       {isUnsaved ? <span class="run-note bad">not saved</span> : null}
       <span class="grow" />

@@ -1,0 +1,135 @@
+/** The right side of a repair's workbench: one complaint at a time, with its failing run and its hints. */
+import type { ComponentChildren, JSX } from "preact";
+import { useState } from "preact/hooks";
+import { failuresToExplain } from "../../../lib/grade/feedback/select-report-parts";
+import { isUnchecked, ladderRemark, stepHeading } from "../../../lib/grade/stages";
+import { rulesHeading } from "../../course/task-comment";
+import type { ExerciseResult } from "../client/course";
+import { InlineMarkdown } from "../output/inline-markdown";
+import type { ExerciseSession } from "../state/exercises/exercise-session";
+import { Prose } from "../views/common/prose";
+import { Hints } from "../views/exercise/outcome";
+import { StageFailure, type PaneProperties } from "./failure";
+import { StepCode, StepTicks, type Step } from "./lab-steps";
+import { ChapterText, Notices, ResultSummary, type CheckedAnswer } from "./stage-pane";
+
+interface ComplaintProperties {
+  readonly session: ExerciseSession;
+  readonly complaint: Step;
+}
+
+/** The open complaint gets one more hint at each request, and then its code. Any other shows the hints that were opened. */
+function ComplaintHelp({ session, complaint }: ComplaintProperties): JSX.Element {
+  const { grading } = session;
+  const state = grading.state.value!;
+  const isOpen = complaint.number === state.complaint!.number && !state.last?.result.passed;
+  const opened = isOpen ? [] : complaint.hints.slice(0, complaint.hintsShown);
+  const hasHintsLeft = isOpen ? state.hints.length < state.hintCount : opened.length < complaint.hints.length;
+  return (
+    <div class="complaint-help outcome-actions">
+      {isOpen ? <Hints grading={grading} /> : null}
+      {opened.map((hint, index) => (
+        <p key={hint} class="hints">
+          <b>{`Hint ${index + 1}:`}</b> <InlineMarkdown text={hint} />
+        </p>
+      ))}
+      {complaint.hasCode && (state.passed || !hasHintsLeft) ? <StepCode session={session} step={complaint} /> : null}
+    </div>
+  );
+}
+
+/** The failure to show with a complaint. One that belongs to no complaint is shown with the open one. */
+function failureOf(result: ExerciseResult | undefined, isOpen: boolean): ExerciseResult["checks"][number] | undefined {
+  const failed = result?.checks.filter((check) => !check.passed && !isUnchecked(check, result.problems)) ?? [];
+  return isOpen ? failuresToExplain(failed)[0] : undefined;
+}
+
+const statusTexts = {
+  passed: "✓ Your program passes all runs of this complaint.",
+  failed: "",
+  "not reached": "Check tries these runs once the earlier complaints are settled.",
+};
+
+function Complaint({
+  complaint,
+  checkedAnswer,
+  ...paneProperties
+}: PaneProperties & ComplaintProperties & { checkedAnswer: CheckedAnswer | undefined }): JSX.Element {
+  const { session } = paneProperties;
+  const { chapter, cellId, exercise, grading } = session;
+  const result = checkedAnswer?.result;
+  const failure = failureOf(result, complaint.number === grading.state.value!.complaint!.number);
+  const status = result?.ladder?.steps[complaint.number - 1]?.state;
+  const remark = failure && ladderRemark(result!);
+  const text = complaint.text ?? exercise.file.peek()?.task?.split(rulesHeading)[0] ?? "";
+  // The task's opening is long, so all but its first paragraph makes room for the failing run.
+  const cutAt = failure && complaint.text === undefined ? text.indexOf("\n\n") : -1;
+  const prose = (source: string, part: string): JSX.Element => (
+    <Prose source={source} cellId={`${cellId}-${part}`} folder={chapter.folder} />
+  );
+  return (
+    <section class="complaint" aria-label={`Complaint ${complaint.number}`}>
+      {remark && <p class="soft">{remark}</p>}
+      <h2>{stepHeading(complaint)}</h2>
+      {prose(cutAt < 0 ? text : text.slice(0, cutAt), "complaint")}
+      {status && !failure ? <p class="soft">{statusTexts[status]}</p> : null}
+      {failure && <StageFailure {...paneProperties} check={failure} source={checkedAnswer!.source} />}
+      {cutAt < 0 ? null : prose(text.slice(cutAt), "facts")}
+      <ComplaintHelp session={session} complaint={complaint} />
+    </section>
+  );
+}
+
+function AllSettled({ complaints }: { complaints: readonly Step[] }): JSX.Element {
+  return (
+    <section class="ladder-ending all-settled">
+      <h2>{`All ${complaints.length} complaints are settled`}</h2>
+      <ul>
+        {complaints.map(({ number, goal }) => (
+          <li key={number}>{`✓ ${goal}`}</li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+interface Properties extends PaneProperties {
+  readonly checkedAnswer: CheckedAnswer | undefined;
+  /** The notices above the complaint. */
+  readonly children: ComponentChildren;
+  /** The links to the solution and to the report of a problem. */
+  readonly help: ComponentChildren;
+}
+
+/** The pane is remounted for each new result, so that it opens at the complaint that the check has brought. */
+export function RepairPane({ checkedAnswer, children, help, ...paneProperties }: Properties): JSX.Element {
+  const { session } = paneProperties;
+  const { chapter, cellId, exercise, grading } = session;
+  const { steps = [], complaint: open } = grading.state.value!;
+  const result = checkedAnswer?.result;
+  const [chosenNumber, choose] = useState(result?.passed ? undefined : open!.number);
+  const complaint = steps.find(({ number }) => number === chosenNumber);
+  return (
+    <section class="workbench-stage" aria-label="Task and result">
+      <StepTicks steps={steps} ladder={result?.ladder} openStep={complaint} onChoose={({ number }) => choose(number)} />
+      <div class="outcome" key={chosenNumber} tabIndex={0} aria-busy={grading.phase.value.kind === "checking"}>
+        {children}
+        {checkedAnswer && <Notices {...paneProperties} checkedAnswer={checkedAnswer} passedStage={0} />}
+        {complaint ? (
+          <Complaint {...paneProperties} complaint={complaint} checkedAnswer={checkedAnswer} />
+        ) : (
+          <AllSettled complaints={steps} />
+        )}
+        {result && <ResultSummary {...paneProperties} result={result} />}
+        {help}
+        <div class="specification">
+          <details>
+            <summary>The task and all its rules</summary>
+            <Prose source={exercise.file.peek()?.task ?? ""} cellId={`${cellId}-rules`} folder={chapter.folder} />
+          </details>
+        </div>
+        <ChapterText session={session} />
+      </div>
+    </section>
+  );
+}

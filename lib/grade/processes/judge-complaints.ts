@@ -1,0 +1,42 @@
+/**
+ * Judges a repair that has complaints. Its graded runs are played complaint by complaint, up to the first that fails, so
+ * all complaints before that run's are settled, and their ticks cost no run.
+ */
+import type { CheckResult, Ladder, LadderStep, StepResult } from "../result";
+import type { Outline } from "../score";
+import { judgeLab } from "./parallel-lab-judging";
+import type { LabScheduleOptions, StartJudge } from "./parallel-lab-judging";
+import type { CheckProgressOptions, JudgeReport, StageCheckOptions } from "./messages";
+
+/**
+ * @param complaints those of all stages, even if `exercise` ends with an earlier one
+ * @param resultsOf reads a report's results, with the answer's lines
+ */
+export async function judgeComplaints(
+  complaints: readonly LadderStep[],
+  start: StartJudge,
+  exercise: Outline,
+  options: LabScheduleOptions & StageCheckOptions & CheckProgressOptions,
+  resultsOf: (report: JudgeReport) => readonly CheckResult[],
+): Promise<JudgeReport> {
+  // A run that was kept from an earlier check could be shown in place of the first that fails.
+  const withoutKeptRuns: StartJudge = (further, watch) => start({ ...further, kept: undefined }, watch);
+  const report = await judgeLab(withoutKeptRuns, exercise, { ...options, firstStage: 1 }, resultsOf);
+  const hasTriedAllRuns = options.isQuick !== true && report.problems.length + report.unfinished.length === 0;
+  return hasTriedAllRuns ? { ...report, ladder: ticksOf(complaints, report) } : report;
+}
+
+function ticksOf(complaints: readonly LadderStep[], { results }: JudgeReport): Ladder {
+  const { stage: failedStage, seed } = results.find(({ passed }) => !passed) ?? {};
+  // A seed's last two digits are the index of its trial.
+  const current = complaints.find(
+    ({ stage, group }) => stage === failedStage && seed !== undefined && group!.includes(seed % 100),
+  )?.number;
+  const steps = complaints.map(({ hints: _hints, ...complaint }): StepResult => {
+    if (complaint.number === current) return { ...complaint, state: "failed", seed: seed! };
+    const isSettled =
+      complaint.number < (current ?? 0) || results.some(({ stage, passed }) => passed && stage === complaint.stage);
+    return { ...complaint, state: isSettled ? "passed" : "not reached" };
+  });
+  return { steps, ...(current && { current }) };
+}

@@ -63,6 +63,22 @@ export default repairExercise<Asked>({
   ],
   difference:
     "The solution derives the key from the sale, so it needs no database. The servers could also agree on a new key with `putIfAbsent`.",
+  incidentHints: [
+    "A timeout does not mean that the call has failed. The carrier had credited the phone, and only its reply was late.",
+    "Trying again is harmless if the carrier can recognise the repeat, and it recognises only a key that it has seen.",
+    "Choose the key once, before the loop, and send that same key in every try.",
+  ],
+  complaints: [
+    {
+      goal: "a sale that is sent again",
+      text: "“The carrier's bill still does not match our sales.”\n\nA shop repeats a sale until it is answered, also at the other server, so two handlers can work on it at once. A server can crash between any two calls. Each shop numbers its own receipts, and a customer may buy the same amount several times.",
+      hints: [
+        "The note in `db` is written after the credit, so a second handler can come in between and find nothing. Only the carrier can check and credit in one step.",
+        "Every handler must arrive at the same key for one sale, on either server and at any time, and no other sale may have that key.",
+        "Make the key from `shop` and `receipt` alone, with a separator between them, as `sale` does. Send it with every credit, and return the carrier's reply. You then need neither the counter nor `db`.",
+      ],
+    },
+  ],
   words: {
     ...tableWords,
     topUp: ({ shop, receipt, phone }: Asked) => `top up ${phone} for receipt ${receipt} of the ${shop}`,

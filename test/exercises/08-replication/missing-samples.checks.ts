@@ -58,6 +58,37 @@ export default repairExercise<Asked>({
   ],
   difference:
     "The solution writes to both stores at once, and watches the directory while it waits. Starting again after a timeout is as safe, because adding a sample twice does no harm.",
+  incidentHints: [
+    "Either store may be the one that remains, so an answer promises that both have the sample.",
+    "Wait for the backup's reply before you answer: call it without the `node.within` around it.",
+  ],
+  complaints: [
+    {
+      goal: "a lost store, and short faults",
+      text: "“Since we lost a store, some requests hang or get the wrong list.”\n\nEither store, but not both, can be lost for ever, even in the middle of a request. The operator then takes it out of service, and may also take out a store that still works. A store never returns. Every request must be answered within 30 s after the faults end.",
+      titles: [
+        "many short faults",
+        "messages overtake each other",
+        "one server gets its replies late",
+        "one server stalls halfway",
+        "a call from before a crash meets the retry",
+        "a request comes again while its handler waits",
+      ],
+      hints: [
+        "You cannot tell a slow store from a lost one, but you need not: the directory says which stores still count. Its answer can change while you wait.",
+        "The program already treats the primary correctly: after a timeout it asks the directory again, and adding a sample twice does no harm.",
+        "Give the backup's `add` a limit of 500 ms too, and begin the loop again if that runs out. Or, like the solution, race each store's `add` against a loop that asks the directory until that store is out of service. Either way, leave `list` as it was.",
+      ],
+    },
+    {
+      goal: "a long silence",
+      text: "“A store was cut off for minutes, and came back. When we lost the other one, samples were missing.”\n\nA store or the directory can be silent for any time. A silent store stays in service until the operator takes it out, and it may be the one that remains.",
+      hints: [
+        "Only the directory can excuse a store. No timeout and no number of tries can do that, and neither can an old answer of the directory.",
+        "Put no limit on the rounds of either loop, and begin each round by waiting for the directory. Answer a registration only when each store has acknowledged the sample or is out of service.",
+      ],
+    },
+  ],
   words: {
     register: ({ sample }: { sample: string }) => `register ${sample}`,
     list: (_, samples: string[], peer) =>

@@ -2,8 +2,8 @@
  * Should this server vote?
  *
  * A candidate asks this server for its vote. Decide so that no term gets two leaders, and no acknowledged write is
- * lost. Refuse only when you must, since a refusal can cost the cluster another election. If this server's log has
- * grown since it voted, a repeat of that request may get either reply.
+ * lost. Refuse only when you must, since a refusal can cost the cluster another election. The Raft paper sums up its
+ * rules on one page, *figure 2*, which one of the checks mentions. You need only what follows.
  *
  * Requests may arrive late, twice and in any order, and replies may be lost. This server can crash between any two
  * calls to `out`, and restarts with only its log and its last save. A write is acknowledged once a majority has it,

@@ -222,16 +222,18 @@ export default grading.exercise({
           account(90),
           "an account that y.4 has locked, after `finish` for y.4",
         );
-        grading.expectEqual(
-          finished(answer, account(100, other), "x.1", "commit"),
-          account(100, other),
-          "an account that y.4 has locked, after `finish` for x.1",
-        );
-        grading.expectEqual(
-          finished(answer, account(70), "x.1", "commit"),
-          account(70),
-          "a free account, after `finish` for x.1",
-        );
+        for (const outcome of ["commit", "abort"] as const) {
+          grading.expectEqual(
+            finished(answer, account(100, other), "x.1", outcome),
+            account(100, other),
+            `an account that y.4 has locked, after \`finish\` for x.1 with "${outcome}"`,
+          );
+          grading.expectEqual(
+            finished(answer, account(70), "x.1", outcome),
+            account(70),
+            `a free account, after \`finish\` for x.1 with "${outcome}"`,
+          );
+        }
       },
     }),
     grading.generated({

@@ -1,4 +1,4 @@
-/** The edits that the short answer q-move-a-shard invites. */
+/** The edits that q-move-a-shard invites, and the faults that its advice must survive or exclude. */
 import type { Edit } from "../edits";
 
 export const edits: Edit[] = [
@@ -15,5 +15,33 @@ export const edits: Edit[] = [
     cell: "repair",
     replace: [["from.refuses = true;", "from.refuses = true; map.owner = to;"]],
     shows: /map changes: 40 rows/,
+  },
+  // A restarted mover that begins again blocks writes for a whole snapshot.
+  {
+    invited: "repaired",
+    cell: "repair",
+    replace: [["if (!from.refuses) ", ""]],
+    run: "mover-crashes",
+    shows: /down for 1 s\. Lost: 0 writes\. Blocked: [6-9]\d00 ms/,
+  },
+  // The mover runs again after the cutover.
+  {
+    invited: "repaired",
+    cell: "repair",
+    replace: [["if (map.owner !== from) return;", ""]],
+    run: "mover-crashes",
+    shows: /The row is back/,
+  },
+  // A second mover begins while the first is at work, and is not fenced.
+  {
+    invited: "repaired",
+    cell: "repair",
+    replace: [
+      [
+        "console.log(run(moveSafely).summary);",
+        "console.log(run(function* (from, to, map) {\n  let tick = 0;\n  for (const _tick of moveSafely(from, to, map)) {\n    if (++tick === 20) moveSafely(from, to, map).next();\n    yield;\n  }\n}).summary);",
+      ],
+    ],
+    shows: /Lost: [1-9]/,
   },
 ];

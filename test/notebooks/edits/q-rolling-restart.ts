@@ -1,4 +1,4 @@
-/** The edits that the short answer q-rolling-restart invites. */
+/** The edits that q-rolling-restart invites, and the faults that its advice must survive or exclude. */
 import type { Edit } from "../edits";
 
 export const edits: Edit[] = [
@@ -22,7 +22,27 @@ export const edits: Edit[] = [
   {
     invited: "why",
     cell: "repair",
-    replace: [["log > member.log", "log >= member.log"]],
-    shows: /1 of 3 had restarted/,
+    replace: [["log <= member.log", "log < member.log"]],
+    shows: /0 of 3 had restarted/,
+  },
+  // Only the previous member is asked, while a third is down.
+  {
+    invited: "why",
+    cell: "repair",
+    replace: [["!members.every(isReady)", "!isReady(members[members.indexOf(member) - 1] ?? member)"]],
+    shows: /during 0 s[^]*C is down at first\. Writes were delayed during [1-9]/,
+  },
+  // C fails while A restarts.
+  {
+    invited: "one-spare",
+    cell: "picture",
+    replace: [
+      [
+        "if (second >= 10) operator.next();",
+        "if (second >= 10) operator.next();\nif (second === 15 || second === 25) members[2]!.up = second === 25;",
+      ],
+    ],
+    run: "repair",
+    shows: /^Writes were delayed during [1-9]/,
   },
 ];

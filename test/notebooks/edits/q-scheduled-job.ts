@@ -1,4 +1,4 @@
-/** The edits that the short answer q-scheduled-job invites. */
+/** The edits that q-scheduled-job invites, and the faults that its advice must survive or exclude. */
 import type { Edit } from "../edits";
 
 export const edits: Edit[] = [
@@ -23,8 +23,16 @@ export const edits: Edit[] = [
   {
     invited: "repaired",
     cell: "once-only",
-    replace: [["db.done = run.night;", ""]],
+    replace: [["db.done.push(run.night);", ""]],
     run: "one-transaction",
     shows: /at most one invoice +✗/,
+  },
+  // Only the latest night counts, and one clock is a month ahead.
+  {
+    invited: "in-production",
+    cell: "once-only",
+    replace: [["db.done.includes(run.night)", "db.done.some((night) => night >= run.night)"]],
+    run: "one-transaction",
+    shows: /9 May: 1 invoices/,
   },
 ];

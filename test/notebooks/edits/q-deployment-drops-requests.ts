@@ -1,4 +1,4 @@
-/** What this short answer says that its edits will show. */
+/** The edits that q-deployment-drops-requests invites, and the faults that its advice must survive or exclude. */
 import type { Edit } from "../edits";
 
 export const edits: Edit[] = [
@@ -22,5 +22,18 @@ export const edits: Edit[] = [
     ],
     run: "picture",
     shows: /never exits/,
+  },
+  // The balancer hears later than the sleep allows.
+  {
+    invited: "why",
+    cell: "picture",
+    replace: [
+      ["slider(0,", "slider(2000,"],
+      [
+        "shutDown(server, sleepMs);",
+        "server.leaveBalancer = () => void (server.leftAt = 3000);\nshutDown(server, sleepMs);",
+      ],
+    ],
+    shows: /\b100 refused/,
   },
 ];

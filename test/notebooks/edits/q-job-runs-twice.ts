@@ -1,4 +1,4 @@
-/** The edits that the short answer q-job-runs-twice invites. */
+/** The edits that q-job-runs-twice invites, and the faults that its advice must survive or exclude. */
 import type { Edit } from "../edits";
 
 export const edits: Edit[] = [
@@ -20,6 +20,32 @@ export const edits: Edit[] = [
     cell: "mechanism",
     replace: [["job.acked = true;", ""]],
     run: "picture",
+    shows: /unfinished after a day/,
+  },
+  // A worker pauses for longer than the timeout.
+  {
+    invited: "repaired",
+    cell: "repair",
+    replace: [
+      [
+        "    for (const _second of perform(job)) {",
+        "    for (const _second of perform(job)) {\n      while (job === queue.jobs[0] && queue.now > 10 && queue.now < 100) yield;",
+      ],
+    ],
+    run: "compared",
+    shows: /heartbeat, 30 s +[1-9]/,
+  },
+  // A job hangs while its heartbeat goes on.
+  {
+    invited: "repaired",
+    cell: "repair",
+    replace: [
+      [
+        "for (const _second of perform(job)) {",
+        "for (const _second of perform(job === queue.jobs[0] && queue.now === 0 ? { ...job, seconds: Infinity } : job)) {",
+      ],
+    ],
+    run: "compared",
     shows: /unfinished after a day/,
   },
 ];

@@ -1,4 +1,4 @@
-/** What this short answer says that its edits will show. */
+/** The edits that q-migrate-a-live-table invites, and the faults that its advice must survive or exclude. */
 import type { Edit } from "../edits";
 
 export const edits: Edit[] = [
@@ -33,5 +33,28 @@ export const edits: Edit[] = [
     replace: [["db.setNew({ to })", "db.setBoth({ to })"]],
     run: "race-checked",
     shows: /old: 1; new: 1 +✗/,
+  },
+  // A rollback to version 1 after the backfill.
+  {
+    invited: "why",
+    cell: "picture",
+    replace: [
+      ["slider(2,", "slider(10,"],
+      ["random.index(10) < minute ?", "random.index(10) < minute && minute !== 18 ?"],
+    ],
+    shows: /0 rows are empty and [7-9]\d are stale/,
+  },
+  // The backfill runs again when only the new column is written.
+  {
+    invited: "why",
+    cell: "picture",
+    replace: [
+      ["slider(2,", "slider(10,"],
+      [
+        "show(chart.line(counts, {",
+        'rows[0]!.new = -1;\nbackfillBatch(rows, 0);\nconsole.log(`The new value is ${rows[0]!.new === -1 ? "kept" : "lost"}`);\nshow(chart.line(counts, {',
+      ],
+    ],
+    shows: /The new value is lost/,
   },
 ];

@@ -1,4 +1,4 @@
-/** The edits that the short answer q-quorum-lost invites. */
+/** The edits that q-quorum-lost invites, and the faults that its advice must survive or exclude. */
 import type { Edit } from "../edits";
 
 export const edits: Edit[] = [
@@ -16,5 +16,13 @@ export const edits: Edit[] = [
     replace: [["up.length >", "up.length >="]],
     run: "sites",
     shows: /2 \+ 2 +✗ two quorums/,
+  },
+  // The zones differ in size.
+  {
+    invited: "why",
+    cell: "mechanism",
+    replace: [['"a1", "a2", "b1", "b2", "c1", "c2"', '"a1", "b1", "c1", "a2", "b2"']],
+    run: "picture",
+    shows: /One zone: (?:1[89]|2[012]) %/,
   },
 ];

@@ -1,4 +1,4 @@
-/** The edits that the short answer q-region-fails invites. */
+/** The edits that q-region-fails invites, and the faults that its advice must survive or exclude. */
 import type { Edit } from "../edits";
 
 export const edits: Edit[] = [
@@ -16,5 +16,30 @@ export const edits: Edit[] = [
     replace: [["east.call(", "east.send("]],
     run: "compared",
     shows: /writeAndWait +15 /,
+  },
+  // An order reaches the west twice.
+  {
+    invited: "repaired",
+    cell: "picture",
+    replace: [
+      ["faults: [partition(", 'faults: [duplicate({ from: "east", to: "west", nth: 1 }), partition('],
+      ["import { show,", "import { duplicate, show,"],
+      [
+        "const counts =",
+        'console.log("Copies of the first order:", run.states.west!.orders.filter((order) => order === 0).length);\nconst counts =',
+      ],
+    ],
+    shows: /first order: 1\b/,
+  },
+  // The west restarts before the east fails.
+  {
+    invited: "why",
+    cell: "picture",
+    replace: [
+      ["faults: [partition(", 'faults: [crash("west", { atMs: 3010, restartAtMs: 3020 }), partition('],
+      ["import { show,", "import { crash, show,"],
+      ["const counts =", 'console.log("Lost after a restart:", lost);\nconst counts ='],
+    ],
+    shows: /after a restart: 15\b/,
   },
 ];

@@ -1,4 +1,4 @@
-/** The edits that the short answer q-search-index-out-of-sync invites. */
+/** The edits that q-search-index-out-of-sync invites, and the faults that its advice must survive or exclude. */
 import type { Edit } from "../edits";
 
 export const edits: Edit[] = [
@@ -18,6 +18,18 @@ export const edits: Edit[] = [
     cell: "repair",
     replace: [["let offset = 0", "let offset = 1"]],
     run: "rebuilt",
+    shows: /4 of 5 prices/,
+  },
+  // The index has a change that the database lost in a failover.
+  {
+    invited: "repaired",
+    cell: "rebuilt",
+    replace: [
+      [
+        "  for (let price = 1;",
+        '  yield* index.putIfNewer({ key: "product 1", price: 999, offset: 1 });\n  for (let price = 1;',
+      ],
+    ],
     shows: /4 of 5 prices/,
   },
 ];

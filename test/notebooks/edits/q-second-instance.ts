@@ -1,4 +1,4 @@
-/** The edits that the short answer q-second-instance invites. */
+/** The edits that q-second-instance invites, and the faults that its advice must survive or exclude. */
 import type { Edit } from "../edits";
 
 export const edits: Edit[] = [
@@ -14,5 +14,13 @@ export const edits: Edit[] = [
     replace: [["here.shared.price = price;", ""]],
     run: "compared",
     shows: /connected +0 +480/,
+  },
+  // A writer crashes before it publishes.
+  {
+    invited: "repaired",
+    cell: "repair",
+    replace: [["    here.shared.price = price;", "    here.shared.price = price;\n    if (price === 200) return;"]],
+    run: "compared",
+    shows: /connected +0 +20\b/,
   },
 ];

@@ -1,4 +1,4 @@
-/** The edits that the short answer q-top-ten-across-shards invites. */
+/** The edits that q-top-ten-across-shards invites, and the faults that its advice must survive or exclude. */
 import type { Edit } from "../edits";
 
 export const edits: Edit[] = [
@@ -15,5 +15,12 @@ export const edits: Edit[] = [
     replace: [["(sums.get(product) ?? 0) + sold", "sold"]],
     run: "picture",
     shows: /Exact counts: 0 of 10/,
+  },
+  // One shard does not answer.
+  {
+    invited: "why",
+    cell: "picture",
+    replace: [["topTen(shards, perShard)", "topTen(shards.slice(1), Infinity)"]],
+    shows: /Exact counts: [01] of 10/,
   },
 ];

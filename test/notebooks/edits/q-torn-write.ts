@@ -1,4 +1,4 @@
-/** The edits that the short answer q-torn-write invites. */
+/** The edits that q-torn-write invites, and the faults that its advice must survive or exclude. */
 import type { Edit } from "../edits";
 
 export const edits: Edit[] = [
@@ -9,5 +9,24 @@ export const edits: Edit[] = [
     replace: [["disk.fsync();", ""]],
     run: "every-tear",
     shows: /checksums .*✗ lost/,
+  },
+  // A second crash, after a commit behind the torn record.
+  {
+    invited: "repaired",
+    cell: "repair",
+    replace: [["file.log = intact;", ""]],
+    run: "every-tear",
+    shows: /checksums +378 +0 +✗ lost/,
+  },
+  // A record that lacks only its newline is kept, and the next one joins it.
+  {
+    invited: "repaired",
+    cell: "repair",
+    replace: [
+      [".slice(0, -1)", ""],
+      ["file.log = intact;", "file.log = file.log.slice(0, intact.length);"],
+    ],
+    run: "every-tear",
+    shows: /checksums +378 +0 +✗ lost/,
   },
 ];

@@ -1,4 +1,4 @@
-/** The edits that the short answer q-unique-ids invites. */
+/** The edits that q-unique-ids invites, and the faults that its advice must survive or exclude. */
 import type { Edit } from "../edits";
 
 export const edits: Edit[] = [
@@ -16,5 +16,12 @@ export const edits: Edit[] = [
     replace: [["counter = nowMs", 'if (nowMs < lastMs) throw new Error("the clock went back");\ncounter = nowMs']],
     run: "mishaps",
     shows: /the clock went back/,
+  },
+  // A server restarts before its clock has moved on.
+  {
+    invited: "choosing",
+    cell: "mishaps",
+    replace: [["second(secondClock(ms))", "snowflake(secondMachine)(secondClock(ms))"]],
+    shows: /every 10 ms +450/,
   },
 ];

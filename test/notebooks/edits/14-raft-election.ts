@@ -27,11 +27,15 @@ export const edits: Edit[] = [
     ],
     shows: /saves last[^]*holds in all[^]*both lead term 1/,
   },
-  { invited: "superstition", cell: "half-is-enough", replace: [majority], shows: /holds in all/ },
+  { invited: "halves-do-not-overlap", cell: "half-is-enough", replace: [majority], shows: /holds in all/ },
   {
     invited: "superstition",
     cell: "half-is-enough",
-    replace: [majority, ["{ members: 4 })", "{ members: 4 }), { duplicates: 2 }"]],
+    replace: [
+      majority,
+      ["if (!state.votesGranted.includes(voter)) ", ""],
+      ["{ members: 4 })", "{ members: 4 }), { duplicates: 2 }"],
+    ],
     shows: /both lead term 1[^]*at most 2 duplicates/,
   },
   {
@@ -87,5 +91,23 @@ export const edits: Edit[] = [
     replace: [["atMs: 200, healAtMs: 700", "atMs: 100, healAtMs: 600"]],
     run: "terms-figure",
     shows: /split from 100 to 600 ms/,
+  },
+  // A server that sends but cannot hear deposes every leader, unless it asks before it raises its term.
+  {
+    invited: "in-one-term",
+    cell: "no-randomness",
+    replace: [
+      [
+        "const { role, currentTerm }",
+        `import { cutLinks, raft } from "distlab";
+        for (const preVote of [false, true]) {
+          const faults = [cutLinks(["A", "B", "C", "D"], ["E"], { atMs: 100 })];
+          const { states } = simulate({ protocol: raft({ members: 5, firstLeader: "A", preVote }), faults, untilMs: 10_000 });
+          console.log(\`pre-vote \${preVote}: term \${states.B!.currentTerm}\`);
+        }
+        const { role, currentTerm }`,
+      ],
+    ],
+    shows: /pre-vote false: term [3-6]\d\s+pre-vote true: term 1\b/,
   },
 ];

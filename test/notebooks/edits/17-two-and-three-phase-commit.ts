@@ -109,4 +109,12 @@ export const edits: Edit[] = [
     run: "logged",
     shows: /^[^✗]*155 +95 +✓[^✗]*pounds in all: 250 +✓[^✗]*$/,
   },
+  // A second transfer needs a record of its own: this log still holds the first one's decision.
+  {
+    invited: "promise",
+    cell: "participants",
+    replace: [["({ decision: null })", '({ decision: "commit" })']],
+    run: "logged",
+    shows: /P1\.prepare +70 +50 +✗/,
+  },
 ];

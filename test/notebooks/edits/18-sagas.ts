@@ -101,4 +101,11 @@ export const edits: Edit[] = [
     run: "idempotent",
     shows: /^[^✗]*ship\.perform +170 +✓[^✗]*$/,
   },
+  // A service that forgets its record treats a late repeat as a new request.
+  {
+    invited: "late-request",
+    cell: "idempotent",
+    replace: [['return (books.status[order] = "done");', 'return "done";']],
+    shows: /charge\.perform +40 +✗/,
+  },
 ];

@@ -96,4 +96,24 @@ export const edits: Edit[] = [
     ],
     shows: /^Other requests[^✗?]*What each part is for/,
   },
+  // A lying new primary is followed only with a quorum of reports. The control forges them.
+  {
+    invited: "summary-text-pbft",
+    cell: "commit-survives",
+    replace: [
+      [
+        "showViewChange(voteTwice, { slowFromMs: 25 });",
+        `for (const changes of [{ B: [] }, { B: [], C: [], D: [] }] as Record<string, []>[]) {
+          const newView = [..."ACD"].map((to): Lie => ({ to, message: { kind: "NewView", view: 1, changes } }));
+          const B = scriptedLiar(
+            [...lie("Prepare", "pay Carol", "AC"), ...lie("Commit", "pay Carol", "AC")],
+            [...newView, ...lie("PrePrepare", "pay Bob", "ACD", 1), ...lie("Commit", "pay Bob", "ACD", 1)],
+          );
+          const faults = [holdLinks(["A", "C"], ["D"], { atMs: 0, healAtMs: 250 })];
+          console.log(runServers(voteTwice, 3, { members: fourServers, liars: { B }, faults }, 400).text);
+        }`,
+      ],
+    ],
+    shows: /“pay Carol”, but D executes nothing\s+A and C execute “pay Carol”, but D executes “pay Bob”/,
+  },
 ];

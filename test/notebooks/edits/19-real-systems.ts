@@ -68,4 +68,29 @@ export const edits: Edit[] = [
     replace: [['choice("PostgreSQL (default)"', 'choice("Kafka (min.insync.replicas=2)"']],
     shows: /a successor must have the write/,
   },
+  {
+    // The summary's rules survive one failover after another: each site is cut off in turn.
+    invited: "summary-text",
+    cell: "summary-check",
+    replace: [
+      [
+        "play(threeZones, destroy([site]))",
+        `play(threeZones, (nodes) => [site, "east", "north", "south"].map((cut, turn) =>
+          partition([nodesAt([cut], nodes)], { atMs: 10_000 + 30_000 * turn, healAtMs: 35_000 + 30_000 * turn })),
+          { untilMs: 160_000 })`,
+      ],
+      ['"zone destroyed"', '"cut first"'],
+    ],
+    shows: /cut first[^✗]*east +✓[^✗]*north +✓[^✗]*south +✓/,
+  },
+  {
+    // A leader that sends but cannot hear loses no write, and stops the service.
+    invited: "summary-text",
+    cell: "summary-check",
+    replace: [
+      ["destroy([site])", "(nodes) => [cutLinks(nodes, [`${site}1`], { atMs: 10_000 })]"],
+      ["show(table(", 'import { cutLinks } from "distlab";\nshow(table('],
+    ],
+    shows: /east +✗ stays down\s+north +✓/,
+  },
 ];

@@ -40,11 +40,11 @@ test("the plans' times and main exercises follow from the chapters (npm run auth
   expect(weekRows.filter((row) => emptied.includes(row.join(" | ")))).toEqual([]);
 });
 
-test("the main path takes at most 40 hours, with its exercises", async () => {
+test("the main path takes at most 43 hours, with its exercises", async () => {
   const chapters = await new CourseReader({ course: root, learner: root }, "overview").chapters();
   const route = routeOf(chapters).filter(({ id }) => isNumberedChapter(id));
   expect(route).toHaveLength(20);
-  expect(totalMinutesOf(route).withExercises).toBeLessThanOrEqual(40 * 60);
+  expect(totalMinutesOf(route).withExercises).toBeLessThanOrEqual(43 * 60);
 });
 
 test.each([

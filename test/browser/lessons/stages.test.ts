@@ -228,7 +228,7 @@ test(
 );
 
 test(
-  "a repair's failure is told in its task's words, with a hint that follows from it",
+  "a repair's failure is told in its task's words on one screen, and its hints lead to the complaint's code",
   { ...needs("the course's server", hasServer), timeout: 180_000 },
   async () => {
     const context = await newContext(browser, server, { viewport: { width: 1366, height: 768 } });
@@ -241,6 +241,22 @@ test(
     await page.locator(".verdict", { hasText: "0 of 10 points" }).waitFor();
     await picture(page, "stages-repair");
     expectOnce(await page.locator(".storyboard").innerText()).not.toMatch(/\bid=|client\d/);
+    const lastRow = await page.locator(".story-frame").last().boundingBox();
+    expectOnce(lastRow!.y + lastRow!.height).toBeLessThan(768);
+
+    // The complaint's code comes after its last hint, and the whole solution is not offered.
+    const help = page.locator(".complaint-help");
+    const code = help.getByRole("button", { name: "Show the code for this complaint" });
+    const count = Number(/of (\d)/.exec(await help.locator(".next-hint").innerText())![1]);
+    for (let opened = 1; opened <= count; opened++) {
+      expectOnce(await code.count()).toBe(0);
+      await press(page, `Hint ${opened} of ${count}`);
+      await poll(() => help.locator("li").count()).toBe(opened);
+    }
+    await code.click();
+    await press(page, "Show it");
+    await help.locator(".step-difference").waitFor();
+    expectOnce(await exerciseOf(page).getByRole("button", { name: "Show the solution" }).count()).toBe(0);
   },
 );
 

@@ -86,6 +86,8 @@ export interface ChapterProgress {
   /** Ids of the code cells that were run at least once. */
   readonly ran: readonly string[];
   readonly finished: boolean;
+  /** When the reader last chose to go on here, with `distlab next CHAPTER`. */
+  readonly chosenAt?: string;
 }
 
 /** The hydration data of a prerendered chapter page (app/page/prerender/main.tsx). */
@@ -105,6 +107,7 @@ export interface ProgressChange {
   readonly cell?: string | null;
   readonly ran?: readonly string[];
   readonly finished?: boolean;
+  readonly isChosen?: boolean;
 }
 
 /** The course's table of contents, with the reader's progress. */
@@ -202,6 +205,9 @@ export interface Exercise extends ExerciseFacts {
   readonly points: number | null;
   /** The reader's highest score so far. */
   readonly best: number;
+  /** When the answer was last checked (ISO 8601), and in a lab the stage that it has reached. */
+  readonly checkedAt?: string | undefined;
+  readonly stage?: number | undefined;
   /** True when the learner's file differs from the stub, the code that the exercise starts with. */
   readonly started: boolean;
   /** False for an exercise without a file (a prediction, a measurement). */

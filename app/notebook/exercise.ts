@@ -33,5 +33,5 @@ export function checkCellLabel(cell: Cell): string | null {
     result === undefined || result["isQuick"] === true
       ? ""
       : ` · ${String(result["score"])} of ${String(result["maxScore"])} points`;
-  return `Checks the answer below${points}`;
+  return `Code that checks your answer${points}`;
 }

@@ -2,6 +2,7 @@
 import { answerStatusOf, type ChapterQuestion } from "../course/prediction-questions";
 import type { Chapter, CourseMap, Exercise } from "../course/api-types";
 import type { Answers } from "./answers";
+import type { AttemptRecord } from "./attempts";
 import type { ProgressRecords } from "./progress-records";
 
 /** A chapter's metadata, without the reader's progress. Only static sites provide `hasFile`. */
@@ -14,9 +15,18 @@ export interface ChapterMetadata extends Omit<Chapter, "exercises" | "prediction
 interface ProgressSources {
   readonly answers: Answers;
   readonly records: ProgressRecords;
-  /** The best score so far, by exercise. */
-  readonly scores: { readonly [id: string]: { readonly best: number } | undefined };
+  /** By exercise. */
+  readonly scores: { readonly [id: string]: Score | undefined };
 }
+
+type Score = Pick<AttemptRecord, "best" | "stage" | "last">;
+
+/** What an exercise's record says about the reader's way through the course. */
+export const standingIn = (score: Score | undefined): Pick<Exercise, "best" | "stage" | "checkedAt"> => ({
+  best: score?.best ?? 0,
+  ...(score?.stage !== undefined && { stage: score.stage }),
+  ...(typeof score?.last?.at === "string" && { checkedAt: score.last.at }),
+});
 
 export async function courseMapWithProgress(
   course: Pick<CourseMap, "title" | "homepage">,
@@ -30,7 +40,7 @@ export async function courseMapWithProgress(
     ...info
   }: ChapterMetadata["exercises"][number]): Promise<Exercise> => {
     const started = await answers.isStarted(info.id, hasFile);
-    return { ...info, started: started ?? false, hasFile: started !== null, best: scores[info.id]?.best ?? 0 };
+    return { ...info, started: started ?? false, hasFile: started !== null, ...standingIn(scores[info.id]) };
   };
   const chapters = chapterInfos.map(async ({ questions, ...info }) => ({
     ...info,

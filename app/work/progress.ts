@@ -12,13 +12,14 @@ const stringsIn = (value: unknown): string[] =>
  */
 function parseChapterProgress(value: unknown): ChapterProgress | null {
   if (!isJsonFields(value) || typeof value["openedAt"] !== "string") return null;
-  const { openedAt, lastAt, cell } = value;
+  const { openedAt, lastAt, cell, chosenAt } = value;
   return {
     openedAt,
     lastAt: typeof lastAt === "string" ? lastAt : openedAt,
     cell: typeof cell === "string" ? cell : null,
     ran: stringsIn(value["ran"]),
     finished: value["finished"] === true,
+    ...(typeof chosenAt === "string" && { chosenAt }),
   };
 }
 
@@ -42,12 +43,14 @@ export function parseProgress(value: JsonFields): Progress {
 /** The progress after a change in a chapter at time `at`. */
 export function applyProgressChange(old: Progress, chapter: string, change: ProgressChange, at: string): Progress {
   const previous = old.chapters[chapter];
+  const chosenAt = change.isChosen ? at : previous?.chosenAt;
   const result: ChapterProgress = {
     openedAt: previous?.openedAt ?? at,
     lastAt: at,
     cell: change.cell === undefined ? (previous?.cell ?? null) : change.cell,
     ran: [...new Set([...(previous?.ran ?? []), ...(change.ran ?? [])])],
     finished: change.finished ?? previous?.finished ?? false,
+    ...(chosenAt !== undefined && { chosenAt }),
   };
   // A short answer (a brief notebook on one question) is for reference, so it does not change where the reader left
   // off.

@@ -1,17 +1,20 @@
 /** Where the learner is on the main path, for `next`, `list` and a bare `hint`. It follows from the saved work. */
 import { chapterCompletionOf, withMainTasks, type ChapterTasks } from "../../course/completion";
-import type { LabOffer, PracticeAttempt, Progress } from "../../course/api-types";
+import { currentChapterOf, openExercisesOf, type WorkedChapter } from "../../course/current-chapter";
+import type { PracticeAttempt, Progress } from "../../course/api-types";
 import { CourseReader, type ChapterInfo, type ExerciseInfo } from "../../course/read-contents";
 import { answerStatusOf } from "../../course/prediction-questions";
 import { isOptionalChapter } from "../../course/reading-order";
 import { routeOf } from "../../course/route";
 import { readAttempts, type AttemptRecords } from "../../work/attempts";
+import { standingIn } from "../../work/course-map";
 import { DiskStore } from "../../work/disk/disk-store";
 import { ProgressRecords } from "../../work/progress-records";
 import { courseFoldersOf, type Context } from "../context";
 
 export interface ChapterStanding extends ChapterInfo {
-  readonly exercises: readonly (ExerciseInfo & { readonly best: number })[];
+  readonly exercises: readonly (ExerciseInfo & WorkedChapter["exercises"][number])[];
+  readonly progress: WorkedChapter["progress"];
   readonly predictions: ChapterTasks["predictions"];
   readonly earlierTasks?: ChapterTasks["earlierTasks"];
 }
@@ -36,7 +39,8 @@ export async function readStanding(context: Context): Promise<Standing> {
   ]);
   const chapters = infos.map((chapter) => ({
     ...chapter,
-    exercises: chapter.exercises.map((exercise) => ({ ...exercise, best: attempts[exercise.id]?.best ?? 0 })),
+    exercises: chapter.exercises.map((exercise) => ({ ...exercise, ...standingIn(attempts[exercise.id]) })),
+    progress: progress.chapters[chapter.id] ?? null,
     predictions: answerStatusOf(chapter.questions, predictions),
   }));
   return { chapters: await records.withEarnedTasks(chapters), attempts, practice, progress };
@@ -52,38 +56,14 @@ function isPassed(standing: Standing, id: string): boolean {
   return (record?.best ?? 0) >= (points ?? (record?.maxScore || 1));
 }
 
-export const isOfferDone = (standing: Standing, offer: LabOffer): boolean =>
-  isPassed(standing, offer.exercise) || (standing.attempts[offer.exercise]?.stage ?? 1) > (offer.lastStage ?? Infinity);
-
-/** The ids of the chapter's main exercises that lack points, in the chapter's order. */
-export const openExercisesOf = (chapter: ChapterStanding): readonly string[] =>
-  withMainTasks(chapter).exercises.flatMap(({ id, best, points }) => (best < (points ?? 0) ? [id] : []));
-
 /** The exercises that were checked, the latest first. */
 const checksOf = ({ attempts }: Standing): readonly { readonly id: string; readonly at: string }[] =>
   Object.entries(attempts)
     .flatMap(([id, record]) => (typeof record?.last?.at === "string" ? [{ id, at: record.last.at }] : []))
     .toSorted((left, right) => right.at.localeCompare(left.at));
 
-/** Whether a lab is finished, or has reached a stage that is offered only after a chapter that is still to do. */
-function leadsBackToPath(standing: Standing, id: string): boolean {
-  const offers = standing.chapters.flatMap((chapter) => chapter.offers ?? []).filter((offer) => offer.exercise === id);
-  const open = offers.find((offer) => !isOfferDone(standing, offer));
-  if (open === offers[0]) return false;
-  return (
-    open === undefined ||
-    standing.chapters.some((chapter) => chapter.offers?.includes(open) && openExercisesOf(chapter).length > 0)
-  );
-}
-
-/** The chapter of the latest check or visit. A visit to a chapter with nothing left to solve only looks something up. */
-export function latestChapter(standing: Standing): ChapterStanding | undefined {
-  const check = checksOf(standing).find(({ id }) => !leadsBackToPath(standing, id));
-  const { leftOff } = standing.progress;
-  const visited = standing.chapters.find(({ id }) => id === leftOff?.chapter);
-  const isVisitLatest = visited && openExercisesOf(visited).length > 0 && leftOff!.at >= (check?.at ?? "");
-  return isVisitLatest ? visited : chapterOfExercise(standing, check?.id);
-}
+export const latestChapter = ({ chapters, progress }: Standing): ChapterStanding | undefined =>
+  currentChapterOf(chapters, progress.leftOff, (chapter) => openExercisesOf(chapter).length > 0);
 
 /**
  * The next exercise of the main path from a chapter on, then those that were skipped, and then all others.

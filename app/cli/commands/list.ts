@@ -3,12 +3,13 @@ import type { Command } from "commander";
 import { formatCompletion, chapterCompletionOf, chapterPointsOf, withMainTasks } from "../../course/completion";
 import type { LabOffer } from "../../course/api-types";
 import { CourseReader } from "../../course/read-contents";
+import { isOfferDone } from "../../course/current-chapter";
 import { labOf, labOffersAfter } from "../../course/suggested-lab-stages";
 import { formatChapterDuration } from "../../course/reading-order";
 import { courseFoldersOf } from "../context";
 import type { Context } from "../context";
 import { alignColumns, formatCount } from "../terminal";
-import { isOfferDone, readStanding, type ChapterStanding, type Standing } from "./learner-position";
+import { readStanding, type ChapterStanding, type Standing } from "./learner-position";
 
 const helpFooter = `
 A chapter's row adds up its main exercises. --json lists the exercises that are
@@ -65,7 +66,7 @@ function stepLines(chapter: ChapterStanding, standing: Standing, { out }: Contex
   const main = withMainTasks(chapter).exercises;
   const offers = labOffersAfter(chapter.id, standing.chapters);
   const offerLine = (offer: LabOffer): string =>
-    line("lab", `${offer.title} (chapter ${labOf(offer).split("-")[0]})`, isOfferDone(standing, offer));
+    line("lab", `${offer.title} (chapter ${labOf(offer).split("-")[0]})`, isOfferDone(standing.chapters, offer));
   return [
     ...offers.filter(({ first }) => first).map(offerLine),
     ...main.map((exercise) => exerciseLine("main", exercise)),

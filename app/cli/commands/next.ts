@@ -2,6 +2,7 @@
 import type { Command } from "commander";
 import { grading } from "distlab";
 import type { LabOffer } from "../../course/api-types";
+import { isOfferDone, openExercisesOf } from "../../course/current-chapter";
 import { labOf, labOffersAfter } from "../../course/suggested-lab-stages";
 import { formatChapterDuration, inReadingOrder, isOptionalChapter, meantAmong } from "../../course/reading-order";
 import { finish } from "../../course/route";
@@ -12,14 +13,7 @@ import { courseFoldersOf, displayPath, saveFailureReporter } from "../context";
 import type { Context } from "../context";
 import { UsageError } from "../errors";
 import { matchesChapter } from "./exercise-arguments";
-import {
-  chapterOfExercise,
-  isOfferDone,
-  latestChapter,
-  nextExercise,
-  openExercisesOf,
-  readStanding,
-} from "./learner-position";
+import { chapterOfExercise, latestChapter, nextExercise, readStanding } from "./learner-position";
 import type { ChapterStanding, Standing } from "./learner-position";
 
 export function define(command: Command, context: Context): void {
@@ -49,16 +43,16 @@ async function showNextSteps(arg: string | undefined, context: Context): Promise
     return;
   }
   const chapter = chapterOfExercise(standing, id);
-  // As a visit, the choice also holds for `next`, `hint` and the first page.
+  // The choice also holds for `next`, `hint` and the first page.
   if (arg !== undefined && chapter !== undefined) {
     const records = new ProgressRecords(new DiskStore(courseFoldersOf(context)), saveFailureReporter(context));
-    await records.changeProgress(chapter.id, {});
+    await records.changeProgress(chapter.id, { isChosen: true });
   }
   await showExercise(id, standing, context);
 }
 
 const openOffersOf = ({ id }: ChapterStanding, standing: Standing): readonly LabOffer[] =>
-  labOffersAfter(id, standing.chapters).filter((offer) => !isOfferDone(standing, offer));
+  labOffersAfter(id, standing.chapters).filter((offer) => !isOfferDone(standing.chapters, offer));
 
 const offerLine = (offer: LabOffer): string =>
   `  build   ${offer.title} (optional, in chapter ${labOf(offer).split("-")[0]})`;

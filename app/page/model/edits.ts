@@ -17,13 +17,19 @@ const withoutControls = (notebook: Notebook): readonly CellCode[] =>
 
 /** The marks by cell id. Cells that the reader has added get none, but results of the course's that use them do. */
 export function findEdits(current: Notebook, original: Notebook): ReadonlyMap<string, EditMark> {
+  const silent = new Set(current.cells.flatMap(({ id, outputs }) => (outputs.length === 0 ? [id] : [])));
+  return new Map([...affectedCells(current, original)].filter(([id, { cells }]) => cells[0] === id || !silent.has(id)));
+}
+
+/** Like `findEdits`, with the cells that use an edit and show nothing. */
+function affectedCells(current: Notebook, original: Notebook): ReadonlyMap<string, EditMark> {
   const originals = new Map(original.cells.map((cell) => [cell.id, cell]));
   const now = snapshots(withoutControls(current));
   const before = snapshots(withoutControls(original));
   /** The changes that reach each cell's variables, as marks of the cells that use them. */
   const causes = new Map<string, readonly EditMark[]>();
   const marks = new Map<string, EditMark>();
-  for (const { id, kind, source, outputs } of current.cells) {
+  for (const { id, kind, source } of current.cells) {
     const inherited = [...(now.get(id)?.inputs ?? [])]
       .filter(([name, { fingerprint }]) => before.get(id)?.inputs.get(name)?.fingerprint !== fingerprint)
       .flatMap(([name, { cell }]) =>
@@ -36,15 +42,15 @@ export function findEdits(current: Notebook, original: Notebook): ReadonlyMap<st
     causes.set(id, isChanged ? [{ cells: [id] }, ...(originals.has(id) ? upstream : [])] : upstream);
     if (!originals.has(id)) continue;
     if (isChanged) marks.set(id, { cells: [id] });
-    else if (upstream[0] !== undefined && outputs.length > 0) marks.set(id, upstream[0]);
+    else if (upstream[0] !== undefined) marks.set(id, upstream[0]);
   }
   return marks;
 }
 
 /** Gives the course's results back to the cells that depended on an edit `before` it was restored, and no longer do. */
 export function withResultsRestored(before: Notebook, after: Notebook, original: Notebook): Notebook {
-  const marksBefore = findEdits(before, original);
-  const marksAfter = findEdits(after, original);
+  const marksBefore = affectedCells(before, original);
+  const marksAfter = affectedCells(after, original);
   const originals = new Map(original.cells.map((cell) => [cell.id, cell]));
   const isFreed = (id: string): boolean => marksBefore.has(id) && !marksAfter.has(id);
   return { ...after, cells: after.cells.map((cell) => (isFreed(cell.id) ? originals.get(cell.id)! : cell)) };

@@ -191,7 +191,7 @@ export function search(entries: readonly SearchIndexEntry[], query: string, maxR
   const resolvedWords = queryWords.map((word) => resolveWord(word, index));
   const words = resolvedWords.filter((word) => word !== undefined);
   return {
-    entries: dropDuplicateParagraphs(rankEntries(entries, index, phraseOf(words))).slice(0, maxResults),
+    entries: dropDuplicates(rankEntries(entries, index, phraseOf(words))).slice(0, maxResults),
     words,
     corrections: words.filter((word) => !queryWords.some((prefix) => word.startsWith(prefix))),
     missing: queryWords.filter((_, position) => resolvedWords[position] === undefined),
@@ -209,10 +209,11 @@ export function formatSearchNote({ entries, corrections, missing }: SearchOutcom
   ].join(" ");
 }
 
-/** Drops paragraphs whose heading or cell already has a better result. */
-function dropDuplicateParagraphs(entries: readonly SearchIndexEntry[]): readonly SearchIndexEntry[] {
+/** Drops paragraphs whose heading or cell already has a better result, and all but the best question of a short answer. */
+function dropDuplicates(entries: readonly SearchIndexEntry[]): readonly SearchIndexEntry[] {
   const seen = new Set<string>();
   return entries.filter(({ kind, chapter, name, cell }) => {
+    if (kind === "question") return !seen.has(chapter) && seen.add(chapter);
     const keys = [`${chapter} heading ${name.replace(/ · \d+ points?$/, "")}`, `${chapter} cell ${cell}`];
     if (kind === "text" && keys.some((key) => seen.has(key))) return false;
     for (const key of keys) seen.add(key);

@@ -137,10 +137,12 @@ export class PagePlayer extends Player {
 
   /** Plays to a narrated run's next stop, or goes back to the previous one. Returns false if there is none. */
   moveByStop(direction: 1 | -1): boolean {
+    // Each press counts: one that comes on the way to a stop goes on to the stop after it.
+    const underWay = direction > 0 ? this.story?.journey?.to : undefined;
+    if (underWay) this.goToStop(underWay);
     const stop = this.story?.neighbour(direction);
-    if (!stop) return false;
-    // A second press skips the rest of the way.
-    const isAtOnce = direction < 0 || this.story!.journey !== undefined || prefersReducedMotion();
+    if (!stop) return underWay !== undefined;
+    const isAtOnce = direction < 0 || underWay !== undefined || prefersReducedMotion();
     this.pause();
     if (isAtOnce || !this.story!.setOut(stop)) this.goToStop(stop);
     else this.play();
@@ -417,7 +419,7 @@ export class PagePlayer extends Player {
 
   /** Resumes playback after a change, unless the run is over or the reader prefers reduced motion. */
   resumePlayback(): void {
-    if (this.isTelling) return void (this.story!.stop ?? this.moveByStop(1));
+    if (this.isTelling) return void (this.story!.stop ?? this.story!.journey ?? this.moveByStop(1));
     const isOver = this.index >= this.model.steps.length - 1 && !this.model.beyond?.later;
     // `frame`, the id of the pending animation frame, is set only during playback.
     if (!isOver && this.frame === undefined && !prefersReducedMotion()) this.play();

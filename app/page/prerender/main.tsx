@@ -44,7 +44,7 @@ function serializeShadowRoots(root: HTMLElement): void {
 }
 
 /** Fields left out of the cache key: reading times and positions, which do not affect the markup. */
-const ignoredFields = new Set(["leftOff", "openedAt", "lastAt", "ran", "cell", "cells", "at"]);
+const ignoredFields = new Set(["leftOff", "openedAt", "lastAt", "chosenAt", "checkedAt", "ran", "cell", "cells", "at"]);
 const maxCachedPages = 40;
 /** An LRU cache of rendered markup, keyed by its input. */
 const markupCache = new Map<string, string>();

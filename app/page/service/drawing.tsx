@@ -132,7 +132,7 @@ export function ServiceDrawing(properties: Properties): JSX.Element {
     const stages = { now: stageOf(model, width), before: model.before && stageOf(model, width, true) };
     const heightOf = (stage: Stage): string =>
       `min(${stage.height}px, var(--tallest, 999em)) + ${paintLegend(stage, 0).height + paintChart(stage, 0).height}px`;
-    // An earlier design gets as much room as this one, so that Next stays in its place.
+    // An earlier design gets as much room as this one, so that the page below stays in its place.
     return { ...stages, minHeight: stages.before && `max(${heightOf(stages.before)}, ${heightOf(stages.now)})` };
   }, [model, width]);
   const stage = (session.shown.value.isBefore && before) || now;

@@ -1,4 +1,4 @@
-/** A service's run, told like a narrated one: a sentence, the drawing, Back and Next, and at the end the totals. */
+/** A service's run, told like a narrated one: Back and Next, a sentence, the drawing, and at the end the totals. */
 import type { JSX } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { drawnColours, styleSheet } from "../../../lib/draw/theme";
@@ -62,7 +62,7 @@ interface SpokenProperties extends Properties {
   readonly isInUse: boolean;
 }
 
-/** Every stop's words take up their room all the time, so that Next stays in its place. */
+/** Every stop's words take up their room all the time, so that the drawing stays in its place. */
 function Words({ session, isInUse }: SpokenProperties): JSX.Element {
   const { stops } = session.story.value;
   const showsTotals = session.isAtEnd.value && !session.model.verdict;
@@ -84,7 +84,8 @@ function Words({ session, isInUse }: SpokenProperties): JSX.Element {
   );
 }
 
-function Foot({ session, rerun, isInUse }: SpokenProperties): JSX.Element {
+/** They stand above the words and the drawing, whose height changes when the reader chooses another design. */
+function Buttons({ session, rerun, isInUse }: SpokenProperties): JSX.Element {
   const { stops } = session.story.value;
   const shown = session.shown.value;
   const problem = session.problem.value;
@@ -108,7 +109,7 @@ function Foot({ session, rerun, isInUse }: SpokenProperties): JSX.Element {
     session.undo();
   };
   return (
-    <div class="service-foot dln-buttons dl">
+    <div class="service-buttons dln-buttons dl">
       <span class="service-stops" ref={row} />
       <button type="button" class="service-play" onClick={() => (isPlaying ? session.pause() : session.play())}>
         {isPlaying ? "Pause" : "Play"}
@@ -167,9 +168,9 @@ export function ServiceView({ session, rerun }: Properties): JSX.Element {
       onKeyDown={(event) => void onStopKey(event, session)}
     >
       <Head session={session} />
+      <Buttons session={session} isInUse={isInUse} rerun={rerun} />
       <Words session={session} isInUse={isInUse} />
       <ServiceDrawing session={session} rerun={rerun} />
-      <Foot session={session} isInUse={isInUse} rerun={rerun} />
     </div>
   );
 }

@@ -148,7 +148,11 @@ export function paintStraightArrow(from: Spot, to: Spot, colour: Colour, isLost:
   );
 }
 
-type StoryPoint = Point & { readonly isTold: boolean };
+/** A message `isAwaited` if an earlier stop has told it, and it is still on its way. */
+type StoryPoint = Point & { readonly isTold: boolean; readonly isAwaited?: boolean };
+
+/** Up to so many awaited messages keep their words. More would crowd out those that the stop tells. */
+const mostAwaited = 2;
 
 /** How much of its way a message has behind it at once, if a stop shows it in flight. Its words need the room. */
 const headStart = 0.7;
@@ -167,7 +171,8 @@ function storyPoints(model: NarratedModel, position: Position, stop: Stop | unde
       // A message keeps its head start as a dot, or it would seem to fly backwards.
       const isAhead = allTellers.some(({ step }) => arrow.ended < 0 || step < arrow.ended);
       const start = isAhead ? headStart : 0.12;
-      return { ...point, share: start * end + (0.92 - start) * point.share, isTold };
+      const isAwaited = !isTold && stop !== undefined && allTellers.some(({ step }) => step < stop.step);
+      return { ...point, share: start * end + (0.92 - start) * point.share, isTold, isAwaited };
     }
     if (!isTold) return point && !stop ? { ...point, share: 0.92 * end, isTold } : [];
     // A message that is lost as it is sent gets its cross at the stop that tells the loss.
@@ -209,7 +214,9 @@ function paintMessages(
     );
   };
   taken.push(...told.map((point) => ({ ...spotOn(point, point.share), width: 16, height: 16 })));
-  return points.map((point) => {
+  const isFree = (box: Rectangle): boolean =>
+    Math.abs(box.x - width / 2) < (width - box.width) / 2 && !taken.some((other) => overlap(other, box));
+  const painted = points.map((point): PaintedMessage => {
     const { arrow, state, share, isTold } = point;
     const { colour, shape } = messageStyle(model, model.layout.arrows.indexOf(arrow));
     const label = shape ? `${shape} ${point.label}` : point.label;
@@ -230,8 +237,6 @@ function paintMessages(
     const places = [0, 18, -18, 34, -34, 54, -54].flatMap((aside) =>
       [0.55, 0.7, 0.4, 0.8, 0.25].map((part) => ({ ...spotOn(point, part * share, aside), ...size })),
     );
-    const isFree = (box: Rectangle): boolean =>
-      Math.abs(box.x - width / 2) < (width - box.width) / 2 && !taken.some((other) => overlap(other, box));
     const spot = places.find(isFree) ?? places[0]!;
     taken.push(spot);
     return {
@@ -240,6 +245,23 @@ function paintMessages(
       way,
       ...(label === "" ? {} : { words: paintLabel(label, spot, colour, shape !== undefined) }),
     };
+  });
+  const awaited = new Set<Point>(points.filter(({ isAwaited, label }) => isAwaited && label !== ""));
+  return painted.map((message) => {
+    const { point, spot } = message;
+    if (!awaited.has(point) || awaited.size > mostAwaited) return message;
+    const size = labelSize(point.label);
+    const [across, down] = [size.width / 2 + 8, size.height / 2 + 6];
+    const beside = [
+      [0, -down],
+      [0, down],
+      [across, 0],
+      [-across, 0],
+    ] as const;
+    const place = beside.map(([x, y]) => ({ x: spot.x + x, y: spot.y + y, ...size })).find(isFree);
+    if (!place) return message;
+    taken.push(place);
+    return { ...message, words: paintLabel(point.label, place, "soft", false) };
   });
 }
 

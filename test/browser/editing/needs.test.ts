@@ -84,7 +84,7 @@ test("Run on a fresh chapter first runs what the cell needs, and nothing else", 
 test("one click runs what is out of date, in order", async () => {
   const { page } = await open(context, server, "01-chain");
   await type(page, "a", "let a = 5;");
-  await page.getByRole("button", { name: "Run 3 out of date" }).click();
+  await page.getByRole("button", { name: "Update 3 results" }).click();
   await poll(() => shown(page, "c")).toBe("c/6");
   await poll(() => shown(page, "b")).toBe("6");
   await poll(() => ran(page)).toEqual(["a", "b", "c"]);

@@ -120,7 +120,7 @@ describe("on the course's server", () => {
     await filter.waitFor();
     await page.getByRole("link", { name: asked[0]! }).click();
     await page.getByRole("heading", { name: title }).waitFor();
-    await poll(() => page.locator(".kicker").innerText()).toMatch(/^short answer · 5 minutes$/i);
+    await poll(() => page.locator(".kicker").innerText()).toMatch(/^short answer · 5 minutes · builds on \d\d/i);
 
     await page
       .getByRole("navigation", { name: "Chapters" })

@@ -127,7 +127,9 @@ describe("an exercise in the page", () => {
       await poll(() => page.locator(".sidebar .earned").first().textContent()).toMatch(/^11 pt/);
       await poll(() => page.locator('[role="alert"]').textContent()).toBe("Passed: 11 of 11 points.");
       // The chapter's own cell says the same, and it is saved with the chapter.
-      await cellOf(page, "check-idempotent-receiver").getByText("Checks the answer below · 11 of 11 points").waitFor();
+      await cellOf(page, "check-idempotent-receiver")
+        .getByText("Code that checks your answer · 11 of 11 points")
+        .waitFor();
       const saved = `api/contents/notebooks/${chapter}.ipynb?content=1`;
       if (keepsWork)
         await poll(async () => JSON.stringify(await server.ask(saved))).toContain(

@@ -49,6 +49,7 @@ test("next 13 says what to read and for how long, and the choice holds for next 
   expect(await say("next", "24")).toMatch(
     /^Build a store {2}100 points, optional chapter\n.*, 30 min \+ several evenings /,
   );
+  expect(await say("hint")).toMatch(/^24-build-a-store\/store/);
   expect(await type("next", "99")).toMatchObject({ exitCode: 2, error: expect.stringContaining('no chapter "99"') });
 });
 
@@ -87,6 +88,8 @@ test.each<[string, Results, object, string, string?]>([
   ["a visit since the last check", { [lamport]: [1] }, visit("13-paxos", 2), "13-paxos/acceptor", "13-paxos/acceptor"],
   ["a check since the last visit", { [lamport]: [1] }, visit("13-paxos", 0), lamport],
   ["a look into a solved chapter", { ...raftLog, [lamport]: [1] }, visit("15-raft-log", 9), lamport],
+  ["a look into a lab", { [lamport]: [1] }, visit("24-build-a-store", 9), lamport, lamport],
+  ["opening a lab before any chapter", {}, visit("24-build-a-store", 9), store],
   ["beginning a lab", { [lamport]: [10], [store]: [0, 1] }, {}, store],
   ["a lab's offered stage", { [lamport]: [10], [store]: [10, 2] }, {}, vector, store],
   ["a lab's stage whose chapter is solved", { ...election, [store]: [10, 2] }, {}, store],

@@ -24,6 +24,11 @@ const all = [
 ];
 const names = (typed: string): string[] => search(all, typed).entries.map(({ name }) => name);
 
+test("a short answer is found once, by the question that fits best", () => {
+  const questions = ["Why does GFS let replicas differ?", "What is GFS?"].map((name) => entry("question", name, "GFS"));
+  expect(search(questions, "GFS").entries.map(({ name }) => name)).toEqual(["What is GFS?"]);
+});
+
 test("the best name comes first", () => {
   expect(names("quorum")).toEqual(["quorum", "What a quorum costs", "quorumStore"]);
   expect(names("QUOR")[0]).toBe("quorum");

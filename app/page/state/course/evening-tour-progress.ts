@@ -14,6 +14,11 @@ interface EveningProgress<Step> {
 /** Steps are stored by their ids, so that the route can change. */
 const storedProgress = new StoredValue<Partial<EveningProgress<unknown>>>(namespacedKey("evening"));
 
+const storedStepTime = new StoredValue<string>(namespacedKey("evening-at"));
+
+/** When the reader last went to a step (ISO 8601); empty if that is not known. */
+export const lastEveningStepAt = (): string => storedStepTime.value ?? "";
+
 /** Format version 5 stored a step as its index in this list. */
 const numberedSteps = ["lost-message", "safe-retry", "silent-server", "backup", "vote", "break-election", "last-seat"];
 
@@ -56,6 +61,7 @@ function writeProgress(current: string | undefined, finished: readonly string[])
  */
 export function goToStep(step: number | null, finishedStep?: number): void {
   const { stops } = eveningTour;
+  storedStepTime.write(new Date().toISOString());
   writeProgress(stops[step ?? -1]?.id, idsOf(stops[finishedStep ?? -1]?.id));
 }
 

@@ -81,7 +81,7 @@ export function CellFrame({
       }}
     >
       {children}
-      <EditNote chapter={chapter} cell={cell} />
+      <EditNote chapter={chapter} cell={cell} about="this cell" />
       <div class="cell-actions">
         <CellMenu chapter={chapter} cell={cell} isFolded={isFolded} isForPointerOnly={!isSelected && !hasFocus} />
       </div>

@@ -1,4 +1,4 @@
-/** The line below a chapter's cell that the reader has edited or restored, or whose result depends on such an edit. */
+/** The line below a cell that the reader has edited or restored, and the one above a result that depends on such a cell. */
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
 import type { Cell } from "../../../notebook/notebook";
@@ -8,32 +8,37 @@ import { lastRestore, restoreOriginal } from "../../state/chapter/restore";
 import { pushAnchor } from "../../state/navigation/route";
 import { useOutdatedReason } from "./outdated";
 
-export function EditNote({ chapter, cell: { id } }: { chapter: OpenChapter; cell: Cell }): JSX.Element | null {
+interface Properties {
+  readonly chapter: OpenChapter;
+  readonly cell: Cell;
+  /** Whose edits the line reports. */
+  readonly about: "this cell" | "other cells";
+}
+
+export function EditNote({ chapter, cell: { id }, about }: Properties): JSX.Element | null {
   // As JSON, so that an equal mark does not render the note again.
   const json = useComputed(() => JSON.stringify(chapter.edits.marks.value.get(id) ?? null)).value;
   const edit = JSON.parse(json) as EditMark | null;
   // An out-of-date result may be older than the edit above it, so it must not claim to use that edit.
   const isOutdated = useOutdatedReason(chapter, id) !== null;
-  const mark = isOutdated && edit?.cells[0] !== id ? null : edit;
+  const isOwn = about === "this cell";
+  const isEdited = edit?.cells[0] === id;
+  if (edit !== null && isEdited === isOwn && (isOwn || !isOutdated))
+    return <MarkNote chapter={chapter} id={id} mark={edit} />;
   const restored = lastRestore.value;
-  if (restored?.chapter === chapter && restored.cell === id && mark?.cells[0] !== id) {
-    const undo = (): void => {
-      lastRestore.value = null;
-      restored.undo();
-    };
-    return (
-      <>
-        <p class="edit-note" title={restored.backupNote.trim()}>
-          {"Restored · "}
-          <button type="button" class="link" onClick={undo}>
-            Undo
-          </button>
-        </p>
-        {mark && <MarkNote chapter={chapter} id={id} mark={mark} />}
-      </>
-    );
-  }
-  return mark && <MarkNote chapter={chapter} id={id} mark={mark} />;
+  if (restored?.chapter !== chapter || restored.cell !== id || restored.isOwn !== isOwn || isEdited) return null;
+  const undo = (): void => {
+    lastRestore.value = null;
+    restored.undo();
+  };
+  return (
+    <p class="edit-note" title={restored.backupNote.trim()}>
+      {"Restored · "}
+      <button type="button" class="link" onClick={undo}>
+        Undo
+      </button>
+    </p>
+  );
 }
 
 function MarkNote({ chapter, id, mark }: { chapter: OpenChapter; id: string; mark: EditMark }): JSX.Element {

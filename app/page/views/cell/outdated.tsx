@@ -63,10 +63,10 @@ export function RunOutdatedButton({ chapter }: { chapter: OpenChapter }): JSX.El
     <button
       type="button"
       class="small run-outdated"
-      title="Run the out-of-date cells in order"
+      title="Run the cells whose results are older than your changes"
       onClick={guardDoubleClick("toolbar", "start", () => void chapter.runOutdated())}
     >
-      Run {count} out of date
+      Update {count} {count === 1 ? "result" : "results"}
     </button>
   );
 }

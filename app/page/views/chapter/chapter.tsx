@@ -1,13 +1,14 @@
-/** The view of a chapter: its toolbar, banners and cells, and the links to the previous and next chapters. */
+/** The view of a chapter: its toolbar, banners, cells and footer. */
 import { Fragment, type JSX } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
 import { cellAfterStop, eveningTour, firstCellOfStop } from "../../../course/evening-tour";
 import { galleryId, isNumberedChapter, isShortAnswer, onCallId } from "../../../course/notebook-ids";
 import { isOptionalChapter } from "../../../course/reading-order";
 import { chapterNumberOf, titleFromId, type Chapter } from "../../client/course";
+import { firstExtraOf } from "../../model/end-of-main-path";
 import { nearestPrerequisites } from "../../model/prerequisites";
 import { OpenChapter, preloaded } from "../../state/chapter/chapter";
-import { chapterOf, chaptersOf, loadCourse, currentCourse } from "../../state/course/course";
+import { chapterOf, loadCourse, currentCourse } from "../../state/course/course";
 import { isPrerendering } from "../../state/navigation/address";
 import { isOnEveningRoute } from "../../state/course/evening-tour-progress";
 import { presenting } from "../../state/navigation/presenting";
@@ -23,7 +24,7 @@ import { useCommandKeys } from "./command-keys";
 import { lazyComponent } from "../common/lazy-component";
 import { LabWorkbench } from "../exercise/lab";
 import { exercisesHeadingOf, LabOffers } from "./suggested-lab-stages";
-import { RemainingTasks } from "./remaining-tasks";
+import { ChapterFooter } from "./footer";
 import { LinkedCell, useLinkedCode } from "../cell/code-from-link";
 import { CellView } from "../cell/cell-view";
 import { Outline } from "./outline";
@@ -84,22 +85,30 @@ function Cells({ chapter }: { chapter: OpenChapter }): JSX.Element {
       </HiddenCellsPlaceholder>
     );
   };
+  const renderEntry = (entry: (typeof cellEntries)[number]): JSX.Element | null => {
+    const section = deeperSectionOf.get(entry.id);
+    if (section === undefined) return renderOrHold(entry);
+    if (section.cells[0]!.id !== entry.id) return null;
+    return (
+      <Fragment key={`deeper ${entry.key}`}>
+        {endOfStepAt(entry)}
+        <Deeper chapter={chapter} section={section}>
+          {cellEntries.slice(entry.position, entry.position + section.cells.length).map(renderOrHold)}
+        </Deeper>
+      </Fragment>
+    );
+  };
+  const firstExtra = firstExtraOf(chapter.document.notebook.peek().cells);
+  const footer = <ChapterFooter key="footer" chapter={chapter} hasExtras={firstExtra !== undefined} />;
   return (
-    <div class="cells" onKeyDown={useCommandKeys(chapter)}>
-      {cellEntries.map((entry) => {
-        const section = deeperSectionOf.get(entry.id);
-        if (section === undefined) return renderOrHold(entry);
-        if (section.cells[0]!.id !== entry.id) return null;
-        return (
-          <Fragment key={`deeper ${entry.key}`}>
-            {endOfStepAt(entry)}
-            <Deeper chapter={chapter} section={section}>
-              {cellEntries.slice(entry.position, entry.position + section.cells.length).map(renderOrHold)}
-            </Deeper>
-          </Fragment>
-        );
-      })}
-    </div>
+    <>
+      <div class="cells" onKeyDown={useCommandKeys(chapter)}>
+        {cellEntries.flatMap((entry) =>
+          entry.id === firstExtra ? [footer, renderEntry(entry)] : [renderEntry(entry)],
+        )}
+      </div>
+      {firstExtra === undefined ? footer : null}
+    </>
   );
 }
 
@@ -120,9 +129,9 @@ function ChapterFacts({ chapter }: { chapter: Chapter | undefined }): JSX.Elemen
   return (
     <p class="kicker">
       {parts.join(" · ")}
-      {prerequisites.length === 0 || isShortAnswer(chapter.id) ? null : (
+      {prerequisites.length === 0 ? null : (
         <>
-          {" · needs "}
+          {isShortAnswer(chapter.id) ? " · builds on " : " · needs "}
           {prerequisites.map((id, index) => (
             <Fragment key={id}>
               {index === 0 ? "" : ", "}
@@ -134,33 +143,6 @@ function ChapterFacts({ chapter }: { chapter: Chapter | undefined }): JSX.Elemen
         </>
       )}
     </p>
-  );
-}
-
-/** The links to the chapters before and after the chapter `id`. */
-function ChapterPager({ id }: { id: string }): JSX.Element | null {
-  const chapters = chaptersOf(currentCourse.value);
-  const index = chapters.findIndex((chapter) => chapter.id === id);
-  const previous = chapters[index - 1];
-  const next = chapters[index + 1];
-  if (index < 0) return null;
-  return (
-    <nav class="next-chapter" aria-label="Next and previous chapter">
-      {previous === undefined ? (
-        <span />
-      ) : (
-        <a href={addressOf(previous.id)}>
-          <small>Previous</small>
-          {previous.title}
-        </a>
-      )}
-      {next === undefined ? null : (
-        <a class="to-next" href={addressOf(next.id)}>
-          <small>{isOptionalChapter(next.id) ? "Next (optional)" : "Next"}</small>
-          {next.title}
-        </a>
-      )}
-    </nav>
   );
 }
 
@@ -207,12 +189,7 @@ export function ChapterView({ id, onMenu }: { id: string; onMenu: () => void }):
         ) : null}
         <ChapterFacts chapter={chapterInfo} />
         {ready ? <Cells chapter={chapter} /> : null}
-        {ready && chapterInfo?.own === false && !isShortAnswer(id) ? (
-          <RemainingTasks chapter={chapter} chapterInfo={chapterInfo} />
-        ) : null}
-        {ready ? <LabOffers chapter={chapter} /> : null}
         {ready && chapterInfo?.own === false ? <RelatedAnswers chapter={chapterInfo} /> : null}
-        {ready ? <ChapterPager id={id} /> : null}
         {chapter.isShortcutHelpOpen.value ? (
           <ShortcutsDialog chapter={chapter} onClose={() => (chapter.isShortcutHelpOpen.value = false)} />
         ) : null}

@@ -1,4 +1,4 @@
-/** The list at a chapter's end that links to the unanswered predictions and unfinished exercises of its main path. */
+/** The list in a chapter's footer that links to the unanswered predictions and unfinished exercises of its main path. */
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";

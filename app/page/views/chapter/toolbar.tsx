@@ -120,7 +120,7 @@ function ChapterMenu({ chapter }: { chapter: OpenChapter }): JSX.Element {
       label="Chapter actions"
       icon="more"
       items={[
-        // "Run all", "Interrupt" and "Run … out of date" are not listed, since they have buttons in the toolbar.
+        // "Run all", "Interrupt" and "Update … results" are not listed, since they have buttons in the toolbar.
         { label: "Present", act: () => setPresenting(true), prepare: () => void loadPresenter() },
         { label: "Read the protocol", act: () => void openProtocolReader(chapter) },
         { label: "Keys", keys: "H", act: () => (chapter.isShortcutHelpOpen.value = true) },

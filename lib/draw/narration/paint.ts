@@ -6,7 +6,7 @@ import { fontStyles } from "../canvas";
 import type { Shape } from "../element";
 import { element } from "../element";
 import type { Link, Machine, MachinesMoment, Point, Position } from "../machines/moment";
-import { finalProgressByFate, pointsAt } from "../machines/moment";
+import { finalProgressByFate, pointsAt, usualLatency } from "../machines/moment";
 import type { Rectangle } from "../machines/paint";
 import { linePath, overlap, paintCross } from "../machines/paint";
 import type { Box, Spot } from "../machines/places";
@@ -148,7 +148,7 @@ export function paintStraightArrow(from: Spot, to: Spot, colour: Colour, isLost:
   );
 }
 
-/** A message `isAwaited` if an earlier stop has told it, and it is still on its way. */
+/** A message `isAwaited` if an earlier stop has told it, and it is still on its way because it is unusually slow. */
 type StoryPoint = Point & { readonly isTold: boolean; readonly isAwaited?: boolean };
 
 /** Up to so many awaited messages keep their words. More would crowd out those that the stop tells. */
@@ -159,19 +159,21 @@ const headStart = 0.7;
 
 function storyPoints(model: NarratedModel, position: Position, stop: Stop | undefined): readonly StoryPoint[] {
   const { stops } = model.narration;
+  const latency = usualLatency(model);
   const moving = new Map(pointsAt(model, position).map((point) => [point.arrow, point]));
   return model.layout.arrows.flatMap((arrow, index): StoryPoint | readonly [] => {
     const point = moving.get(arrow);
     const allTellers = stops.filter(({ arrows }) => arrows.includes(index));
     const tellers = allTellers.filter((teller) => !stop || teller === stop);
     const isTold = tellers.length > 0;
-    const [label, , , fate] = model.machines.flights[index]!;
+    const [label, sentAt, endsAt = Infinity, fate] = model.machines.flights[index]!;
     const end = finalProgressByFate[fate ?? "delivered"];
     if (point?.state === "on its way") {
       // A message keeps its head start as a dot, or it would seem to fly backwards.
       const isAhead = allTellers.some(({ step }) => arrow.ended < 0 || step < arrow.ended);
       const start = isAhead ? headStart : 0.12;
-      const isAwaited = !isTold && stop !== undefined && allTellers.some(({ step }) => step < stop.step);
+      const isSlow = endsAt - sentAt > 2 * latency;
+      const isAwaited = isSlow && !isTold && stop !== undefined && allTellers.some(({ step }) => step < stop.step);
       return { ...point, share: start * end + (0.92 - start) * point.share, isTold, isAwaited };
     }
     if (!isTold) return point && !stop ? { ...point, share: 0.92 * end, isTold } : [];

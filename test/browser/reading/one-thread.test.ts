@@ -1,7 +1,7 @@
 /** The page leads on along one thread, and nothing moves under the reader's hand. */
 import { endings, failureNarrator, player, rowStore, sequential, servicePlayer } from "distlab";
 import type { Locator, Page } from "playwright-core";
-import { expect, test } from "vitest";
+import { test } from "vitest";
 import { makeCourse, shown, type CellSource } from "../support/course";
 import { cellOf, expectOnce, open, outputOf, poll, run, scrollTo, type } from "../support/harness";
 import { context, server, useCourse, useNewReader } from "../support/session";
@@ -29,7 +29,7 @@ const cells: readonly CellSource[] = [
     source: `import { choice, servicePlayer, show } from "distlab";
 const designs = {
   one: { parts: { machine: { size: "small" } } },
-  many: { parts: { proxy: {}, web: { size: "small", count: 4 }, db: { size: "small" } } },
+  many: { parts: { web: { size: "small", count: 3 }, db: { size: "small" } } },
 } as const;
 show(servicePlayer(designs[choice("one", ["one", "many"], { label: "Design" })], ${JSON.stringify(scene)}));`,
     outputs: [shown(servicePlayer({ parts: { machine: { size: "small" } } }, scene).toMimeBundle())],
@@ -46,9 +46,9 @@ show(servicePlayer(designs[choice("one", ["one", "many"], { label: "Design" })],
 useCourse(() =>
   makeCourse(
     [
-      { id: first, cells },
-      { id: second, cells: [text("title", "# Eight fallacies")] },
-      { id: lab, cells: [text("title", "# Design a service")], distlab: { lab: { duration: "an evening" } } },
+      { id: first, distlab: { id: first }, cells },
+      { id: second, distlab: { id: second }, cells: [text("title", "# Eight fallacies")] },
+      { id: lab, cells: [text("title", "# Design a service")], distlab: { id: lab, lab: { duration: "an evening" } } },
     ],
     {},
   ),
@@ -82,7 +82,7 @@ test("choosing a taller design leaves Next where it was", async () => {
   ];
   const [offset, height] = await measure();
   await cell.getByRole("radio", { name: "many" }).click();
-  await cell.getByText("Web 4", { exact: true }).waitFor();
+  await cell.getByText("Web 3", { exact: true }).waitFor();
   await poll(async () => (await measure())[1]).toBeGreaterThan(height!);
   await poll(async () => (await measure())[0]).toBeCloseTo(offset!, 0);
 });
@@ -116,9 +116,13 @@ test("the note about an edit elsewhere stands above the result, and Restore leav
 });
 
 test("a look into a lab does not replace the chapter on the first page", async () => {
-  for (const chapter of [second, lab]) await server.ask(`course/progress/${chapter}`, { method: "PATCH", body: {} });
-  const page = await visit(lab);
+  const visitUntilSaved = async (chapter: string): Promise<Page> => {
+    const page = await visit(chapter);
+    await poll(() => server.ask("course/progress")).toMatchObject({ leftOff: { chapter } });
+    return page;
+  };
+  await (await visitUntilSaved(second)).close();
+  const page = await visitUntilSaved(lab);
   await page.getByRole("link", { name: "distlab" }).first().click();
   await poll(() => page.locator(".continue").innerText()).toMatch(/Continue where you left off\s+02/i);
-  expect(await server.ask("course/progress")).toMatchObject({ leftOff: { chapter: lab } });
 });

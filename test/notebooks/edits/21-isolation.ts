@@ -4,16 +4,6 @@ import type { Edit } from "../edits";
 export const edits: Edit[] = [
   { invited: "lost-update", cell: "deposits", replace: [["slider(5,", "slider(41,"]], shows: /Bob has €180/ },
   {
-    invited: "simplest-repair",
-    cell: "deposit",
-    replace: [
-      ["seen + 30", "balance + 30"],
-      ["seen + 50", "balance + 50"],
-    ],
-    run: "deposits",
-    shows: /Bob has €180/,
-  },
-  {
     invited: "non-repeatable-read",
     cell: "second-read",
     replace: [['choice("read committed"', 'choice("read uncommitted"']],
@@ -26,28 +16,10 @@ export const edits: Edit[] = [
     shows: /DB → Report +result value 100 · sent at 70/,
   },
   {
-    invited: "serialization-failure",
-    cell: "first-committer",
-    replace: [["attempts: 2", "attempts: 1"]],
-    shows: /Salary decides aborted.*\{Bob: 130\}\.$/m,
-  },
-  {
-    invited: "serialization-failure",
-    cell: "first-committer",
-    replace: [["newer.length === 0", "true"]],
-    shows: /Salary decides committed.*\{Bob: 150\}\.$/m,
-  },
-  {
     invited: "retry",
     cell: "one-refused",
     replace: [["slider(1,", "slider(2,"]],
     shows: /Ben decides committed.*on_call = \[Ben\]; Ben at \d+ ms: n = 1\.$/m,
-  },
-  {
-    invited: "every-writer-locks",
-    cell: "lock-first",
-    replace: [[" for update; -- ←      |", "; |"]],
-    shows: /^Bob: 1[35]0 +✗ wrong/m,
   },
   {
     invited: "skip-locked-explained",
@@ -82,12 +54,10 @@ export const edits: Edit[] = [
   {
     invited: "summary-text",
     cell: "summary-code",
-    replace: [["n > 1", "n > 2"]],
+    replace: [["hers >= ", "hers <= "]],
     run: "summary-check",
-    shows: /a doctor signs off +✗/,
+    shows: /a withdrawal is paid +✗/,
   },
-  { invited: "for-update", cell: "lock-first", replace: [["[30, 50]", "[45, 50]"]], shows: /^Bob: 195 +✓/m },
-  { invited: "for-update", cell: "deposit", replace: [["100", "200"]], run: "lock-first", shows: /^Bob: 280 +✓/m },
   { invited: "two-deposits", cell: "deposit", replace: [["+ 30", "+ 45"]], run: "lost-figure", shows: /adds 45/ },
   {
     invited: "summary-text",
@@ -96,4 +66,70 @@ export const edits: Edit[] = [
     run: "summary-check",
     shows: /^[^✗]*What each part is for[^]*€145/,
   },
+  {
+    invited: "serialization-failure",
+    cell: "first-committer",
+    replace: [["attempts: 1", "attempts: 2"]],
+    shows: /^✓[^✗]*Bob has €180 +✓/,
+  },
+  {
+    invited: "every-writer-locks",
+    cell: "lock-first",
+    replace: [["Card: lockAndWithdraw", "Card: withdraw"]],
+    shows: /Bob has −€50 +✗/,
+  },
+  // Harmful edits show their harm.
+  {
+    invited: "first-committer-rule",
+    cell: "first-committer",
+    replace: [["newer.length === 0", "true"]],
+    shows: /^Bob has €150 +✗/m,
+  },
+  {
+    // No overdraft shows, but both withdrawals are paid.
+    invited: "for-update",
+    cell: "lock-first",
+    replace: [
+      [" for update;", ";"],
+      ["balance = balance -", "balance = seen -"],
+    ],
+    shows: /Cash reads €100, Card reads €100 → Bob has €20 +✗/,
+  },
+  { invited: "for-update", cell: "lock-first", replace: [["seen >= ${euros}", "seen >= 0"]], shows: /−€50 +✗/ },
+  { invited: "for-update", cell: "lock-first", replace: [["seen >=", "seen <="]], shows: /Bob has €100 +✗/ },
+  {
+    invited: "report",
+    cell: "transfer",
+    replace: [["balance + 30", "balance + 20"]],
+    run: "report-snapshot",
+    shows: /Report counts €200 → Bob has €70, Eve has €120 +✗/,
+  },
+  {
+    invited: "write-skew",
+    cell: "lock-both",
+    replace: [
+      ["'Bob' for update", "'Bob'"],
+      ["'Eve' for update", "'Eve'"],
+    ],
+    shows: /Bob has −€50, Eve has −€50 +✗/,
+  },
+  {
+    invited: "phantom",
+    cell: "loans",
+    replace: [["if owed > 0 then rollback; end if;", ""]],
+    run: "loans-serializable",
+    shows: /Bob owes €500, Eve owes €500 +✗/,
+  },
+  // Right code keeps its ticks.
+  {
+    invited: "for-update",
+    cell: "lock-first",
+    replace: [
+      ["balance = balance -", "balance = seen -"],
+      ["lockAndWithdraw(80)", "lockAndWithdraw(20)"],
+    ],
+    shows: /^✓[^✗]*Bob has €10 +✓[^✗]*$/,
+  },
+  { invited: "simplest-repair", cell: "add-in-place", replace: [["addTo(30)", "addTo(45)"]], shows: /€195 +✓/ },
+  { invited: "two-deposits", cell: "deposit", replace: [["100", "200"]], run: "add-in-place", shows: /€280 +✓/ },
 ];

@@ -50,16 +50,10 @@ export const edits: Edit[] = [
     shows: /─\ncount: 3; emails: 1 +✓ right\nBounds: .*1 lost message/,
   },
   {
-    invited: "takeover-explained",
+    invited: "refused",
     cell: "one-transaction",
     replace: [["db.count }));", 'db.count }), { network: "unordered" });']],
     shows: /^count: 2 +✗ wrong/m,
-  },
-  {
-    invited: "watermarks-explained",
-    cell: "watermarks",
-    replace: [["slider(240,", "slider(380,"]],
-    shows: /12:00:00 +12:08:20 +14/,
   },
   {
     invited: "mails-setup",
@@ -82,9 +76,65 @@ export const edits: Edit[] = [
   // Right code gets no cross with another number of orders.
   {
     invited: "summary-text",
-    cell: "shop",
+    cell: "experiments",
     replace: [["ordersInLog = 12", "ordersInLog = 8"]],
     run: "one-transaction",
     shows: /^[^✗]*the count ends at 8[^✗]*$/,
+  },
+  {
+    // An offset that moves back, or a batch that is not the next one, counts orders twice.
+    invited: "takeover-explained",
+    cell: "add-if-next",
+    replace: [["row.offset !== start", "row.offset < start"]],
+    shows: /✗ in the end, the screen shows 16 orders/,
+  },
+  {
+    invited: "takeover-explained",
+    cell: "add-if-next",
+    replace: [["  row.offset = next;\n", "  row.offset = next + 1;\n"]],
+    shows: /✗ in the end, the screen shows 7 orders/,
+  },
+  {
+    invited: "takeover-explained",
+    cell: "add-if-next",
+    replace: [
+      ["row.offset !== start", "start < row.offset"],
+      ["takeOver(adder", 'console.log("rewritten");\ntakeOver(adder'],
+    ],
+    shows: /^rewritten[^✗]*shows 8 orders[^✗]*count: 3 +✓[^✗]*$/,
+  },
+  {
+    // Ten minutes of lag.
+    invited: "replay-explained",
+    cell: "friday",
+    replace: [
+      ["4 * 24 * 3600", "600"],
+      ["{ Friday:", "{ lagging:"],
+    ],
+    shows: /^lagging +0 +0 +0 +0 +✗/m,
+  },
+  {
+    invited: "replay-explained",
+    cell: "by-event-time",
+    replace: [["newest - delay", "newest"]],
+    shows: /^Friday +5 +10 .*✗/m,
+  },
+  {
+    // The counter's own clock identifies the wrong order on Monday, but not in a replay.
+    invited: "fast-phone-explained",
+    cell: "plausible",
+    replace: [
+      ["{ happened, logged }", "{ happened, arrived }"],
+      ["<= logged", "<= arrived"],
+    ],
+    shows: /^Monday .*✓ right\nFriday +5 +0 +0 +0 .*✗/m,
+  },
+  {
+    // The fastest clock that passes the filter drops no other order.
+    invited: "set-aside",
+    cell: "fast-phone-log",
+    replace: [["happened: 3600 + 300, arrived: 305, value: 1", "happened: 365, arrived: 305, value: 1"]],
+    run: "plausible",
+    shows: /^Friday +14 +18 +4 +13 /m,
   },
 ];

@@ -3,27 +3,61 @@ import type { Edit } from "../edits";
 
 const rename = "  yield* files.rename({ from: path, to: output }); // ←\n";
 const onlyOnce = /^✓ every ending is right[^]*^once +✓/m;
+const wrongCounts = (old: string, edited: string): Edit => ({
+  invited: "tasks",
+  cell: "word-count",
+  replace: [[old, edited]],
+  run: "shuffle",
+  shows: /✗ the output has one right count for each word/,
+});
 
 export const edits: Edit[] = [
+  wrongCounts("hash32(key) % R", "(shares[0].size + shares[1].size) % R"),
+  wrongCounts("[...(share.get(key) ?? []), value]", "[value]"),
+  wrongCounts("pieces.flatMap(map)", "map(pieces[0])"),
+  {
+    // Any function of the key alone is a right partitioning.
+    invited: "tasks",
+    cell: "word-count",
+    replace: [["hash32(key)", "key.charCodeAt(1)"]],
+    run: "shuffle",
+    shows: /^[^✗]*reduce 1 \(the 3\)[^✗]*$/,
+  },
   {
     // A scheduler that does not count attempts gives every worker the same task.
-    invited: "workload",
-    cell: "mechanism",
-    replace: [["({ attempts }) => attempts < 1", "({ isDone }) => !isDone"]],
-    run: "picture",
+    invited: "backup",
+    cell: "repair",
+    replace: [[".sort((a, b) => a.attempts - b.attempts)", ""]],
     shows: /takes 200 s/,
   },
-  { invited: "cheap", cell: "repair", replace: [["< 1", "< 2"]], shows: /takes 100 s, with 4\d attempts/ },
+  { invited: "backup", cell: "repair", replace: [["a.attempts - b", "-a.attempts + b"]], shows: /takes 200 s/ },
   {
     invited: "backup",
     cell: "repair",
-    replace: [[" ?? tasks.find(({ isDone }) => !isDone)", ""]],
-    shows: /takes 100 s, with 20 attempts/,
+    replace: [["({ isDone }) => !isDone", "() => true"]],
+    shows: /takes 60 s, with 25 attempts/,
   },
-  // Backups before the tasks that have not begun, and backups of tasks that are done.
-  { invited: "backup", cell: "repair", replace: [["fresh ?? ", ""]], shows: /takes 200 s/ },
-  { invited: "backup", cell: "repair", replace: [["({ isDone }) => !isDone", "() => true"]], shows: /takes 100 s/ },
-  { invited: "mixed", cell: "renamed", replace: [[".${attempt}.tmp", ".tmp"]], shows: /cat 2, cat 2.* ✗/ },
+  {
+    // Three stragglers each get a backup at once.
+    invited: "cheap",
+    cell: "repair",
+    replace: [
+      [
+        "show(drawJob(nextOrBackup, slowSeconds));",
+        'console.log(runJob(nextOrBackup, 20, [...Array(8).fill(10), 100, 100, 100]).seconds, "s");',
+      ],
+    ],
+    shows: /^30 s/,
+  },
+  {
+    // A call to the file store is sent again after a lost message.
+    invited: "mixed",
+    cell: "file-store",
+    replace: [["twoAttempts(write), {}", "twoAttempts(write), { drops: 1 }"]],
+    run: "renamed",
+    shows: /^✓ every ending is right[^]*1 lost message/,
+  },
+  { invited: "mixed", cell: "renamed", replace: [[".${attempt}.tmp", ".tmp"]], shows: /the 3, the 3.* ✗/ },
   { invited: "mixed", cell: "renamed", replace: [[rename, ""]], shows: /no file +✗/ },
   { invited: "mixed", cell: "renamed", replace: [["  yield* files.create({ path });\n", ""]], shows: /no file +✗/ },
   {

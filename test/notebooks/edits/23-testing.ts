@@ -25,8 +25,18 @@ export const edits: Edit[] = [
     replace: [["{ append: append }", "{ append: appendOnce }"]],
     shows: /✓ holds in all/,
   },
-  { invited: "the-repair", cell: "append-once", replace: [[" && old.serial === serial", ""]], shows: /^twice +✗/m },
-  { invited: "the-repair", cell: "append-once", replace: [["old.client === client && ", ""]], shows: /^twice +✗/m },
+  {
+    invited: "the-repair",
+    cell: "append-once",
+    replace: [[" && old.serial === serial", ""]],
+    shows: /^two writes each +✗/m,
+  },
+  {
+    invited: "the-repair",
+    cell: "append-once",
+    replace: [["old.client === client && ", ""]],
+    shows: /^two writes each +✗/m,
+  },
   {
     invited: "summary-text",
     cell: "summary-code",
@@ -54,5 +64,12 @@ export const edits: Edit[] = [
     replace: [["450", "440"]],
     run: "one-timer-more",
     shows: /Ben wrote 440.*\na client reads the new price +✓/,
+  },
+  { invited: "swarm-explained", cell: "busier-day", replace: [["Eve, Leo }", "Eve }"]], shows: /Leo +168$/m },
+  {
+    invited: "is-it-gone",
+    cell: "append-once",
+    replace: [["append: appendOnce", "append: append"]],
+    shows: /^the busier day +✗/m,
   },
 ];

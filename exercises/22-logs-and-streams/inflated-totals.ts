@@ -5,35 +5,16 @@
  * server, A, and adds them up. The complaint from production: "After last week's deployment, we billed the grid for
  * more energy than the turbines had produced."
  *
- * A turbine's total is the number in `db` whose key is the turbine's name, "hill" or "shore"; no value means 0. You
- * may add other keys. Every record in the log is a reading of its own, even if two look alike. Repair the program so
- * that these rules hold:
+ * A turbine's total is the number in `db` under the turbine's name; you may add other keys. It must never fall, never
+ * exceed the sum of that turbine's readings, and equal that sum in the end. The server can crash between any two calls.
  *
- * - A total never falls, and is never higher than the sum of that turbine's readings in the log.
- * - At the latest 30 seconds after the faults end, each total equals that sum.
+ * - `broker`: `fetch { from }` returns up to three records, beginning at that offset. `commit { offset }` stores a
+ *   number, and `committed` returns it.
+ * - `db`: `get { key }` returns a value or `null`. `write { values }` stores all keys of the object `values` in one
+ *   step.
  *
- * The services:
- *
- * - `broker`: `fetch { from }` returns up to three records `{ offset, turbine, kwh }`, beginning at the offset `from`,
- *   or an empty list. Offsets count from 0. `commit { offset }` stores a number, and `committed` returns it, at first
- *   0.
- * - `db`: `get { key }` returns a value or `null`. `write { values, expected }` stores all keys of the object `values`
- *   in one step, and returns true. If a key of the optional object `expected` has another value than given there
- *   (`null` for none), it stores nothing and returns false. A value is a number, a string, a boolean or `null`.
- *
- * The server can crash between any two calls, and a call from before the crash can take effect after the restart.
- *
- * #### What all repairs share
- *
- * - **Messages** can be lost, arrive twice, or be delayed for any time, so they can overtake each other.
- * - **Any node** can pause for any time. A server can crash at any moment, and restarts with only what it has saved.
- * - **A service** never loses its state. It applies each request in one atomic step, but may put that off for any time.
- * - **`node.call`** repeats its message every second until the reply arrives. The services recognise such repeats, so
- *   one call takes effect at most once; a second call is a new request. A call can still take effect after you have
- *   given up on it, or after a crash.
- *
- * You may change anything in this file, and import `sequential` (see docs/sequential-code.md) and the chapter's
- * helpers. Stage 1 tries a run without faults and the incident; stage 2 tries the other faults.
+ * You may change anything in this file. Check it first, and read what happens. When you have settled one complaint, the
+ * check brings the next. All the rules are at the end of the file, but you need not read them yet.
  *
  * Try it: `npx distlab check 22-logs-and-streams/inflated-totals`, or the Check button on the page.
  */
@@ -63,3 +44,36 @@ export const server = () =>
       }
     },
   });
+
+// You need not change anything below this line.
+
+/**
+ * #### All the rules
+ *
+ * A turbine's total is the number in `db` whose key is the turbine's name, "hill" or "shore"; no value means 0. You may
+ * add other keys. Every record in the log is a reading of its own, even if two look alike. Repair the program so that
+ * these rules hold:
+ *
+ * - A total never falls, and is never higher than the sum of that turbine's readings in the log.
+ * - At the latest 30 seconds after the faults end, each total equals that sum.
+ *
+ * The services:
+ *
+ * - `broker`: `fetch { from }` returns up to three records `{ offset, turbine, kwh }`, beginning at the offset `from`,
+ *   or an empty list. Offsets count from 0. `commit { offset }` stores a number, and `committed` returns it, at first
+ *   0.
+ * - `db`: `get { key }` returns a value or `null`. `write { values, expected }` stores all keys of the object `values`
+ *   in one step, and returns true. If a key of the optional object `expected` has another value than given there
+ *   (`null` for none), it stores nothing and returns false. A value is a number, a string, a boolean or `null`.
+ *
+ * #### What can go wrong
+ *
+ * - **Messages** can be lost, arrive twice, or be delayed for any time, so they can overtake each other.
+ * - **Any node** can pause for any time. A server can crash at any moment, and restarts with only what it has saved.
+ * - **A service** never loses its state. It applies each request in one atomic step, but may put that off for any time.
+ * - **`node.call`** repeats its message every second until the reply arrives. The services recognise such repeats, so
+ *   one call takes effect at most once; a second call is a new request. A call can still take effect after you have
+ *   given up on it, or after a crash.
+ *
+ * You may import `sequential` (see docs/sequential-code.md) and the chapter's helpers.
+ */

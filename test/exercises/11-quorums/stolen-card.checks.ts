@@ -48,6 +48,29 @@ export default repairExercise<Asked>({
   ],
   difference:
     "The solution writes the card back before it answers true. It could skip that write when both replies are true. Asking until two replicas agree would not do: they may differ for ever once the third has failed.",
+  incidentHints: [
+    "The block was still under way, and had reached one replica. A later check hears from any two of the three, so it is sure to find a card only if two replicas have it.",
+    "The server that checks a card can finish the block itself. Before `isBlocked` answers true, let it add the card to the replicas, as `block` does, and wait until two have acknowledged it.",
+  ],
+  complaints: [
+    {
+      goal: "a replica that has missed a block",
+      text: "“We had confirmed the block, and a till still accepted the card.”\n\nA message can be delayed for any time, so a replica may lack a card whose `block` has been answered. The replicas do not talk to each other.",
+      titles: ["a check meets the replica that a block has missed"],
+      hints: [
+        "Two replicas that have stored a card, and two that reply to a check, may have only one replica in common.",
+        "Let `block` wait for two acknowledgements. Let `isBlocked` wait for two replies, and count the card as blocked if either of them is true. Keep adding the card to two replicas before you answer true.",
+      ],
+    },
+    {
+      goal: "lost replicas and mixed faults",
+      text: "“We cannot say what happened. It was a bad day.”\n\nAny one replica can be slow for any time, or become unreachable for ever. A server can crash at any moment, and restarts with only what it has saved. A client repeats its request, at either server, until it is answered. Every request must be answered within 30 seconds after the faults end.",
+      hints: [
+        "The third reply may never come, and a timeout does not tell you whether a replica has stored the card. A reply that was read for an earlier check may be out of date.",
+        "Send each request to all three replicas, and wait for exactly two replies, with no limit on time or tries. Let every `isBlocked` ask for itself. If either reply is true, add the card and wait for two acknowledgements before you answer.",
+      ],
+    },
+  ],
   words: {
     block: ({ card }: Asked) => `block ${card}`,
     isBlocked: ({ card }: Asked) => `check ${card}`,

@@ -91,6 +91,37 @@ export default repairExercise<Asked>({
   ],
   difference:
     "The solution fences the read too, or an old write could land between the new holder's read and its write. With unique epochs the lock is not needed for safety: it only keeps the servers from disturbing each other.",
+  incidentHints: [
+    "A's lock expired while A was paused, and A had no way to notice. Only `zone` can stop a write that comes too late, and it needs a fencing token to recognise one.",
+    "Send the lock's token as the `epoch` of the write. If the write returns false, the host is not in the file yet: release the lock, and start again with a new token and a new read.",
+  ],
+  complaints: [
+    {
+      goal: "a long silence",
+      text: "“The file server hung for a while. When it came back, a host was gone.”\n\nA service may put off a request for any time, so an old write can take effect between any two calls of the lock's next holder. `zone` remembers the highest `epoch` that it has seen in any request, a `read` included. A server can crash at any moment, and restarts with only what it has saved. A client repeats its request, at either server, until it is answered.",
+      titles: ["a long silence", "a very long silence"],
+      hints: [
+        "`zone` refuses an old holder's write only after it has seen a higher epoch. If the new holder's write is the first to bring that epoch, the old write can still land just before it.",
+        "Send the token as the `epoch` of the read as well as of the write. If the read returns `null` or the write returns false, start again with a new token. Write only if the list lacks the host, wait for each reply as long as it takes, and keep `ttlMs` short.",
+      ],
+    },
+    {
+      goal: "many refusals in a row",
+      text: "“On the day we set up the new rack, one machine was told that it was in the file, and it was not.”\n\nOther requests can get ahead of yours any number of times. Yours must still put its host into the file before it is answered.",
+      titles: ["a rival gets ahead again and again"],
+      hints: [
+        "Repeat the whole attempt, with no limit on tries: acquire a new token, read with it, write with it, and release the lock. Answer only when a read has shown the host, or a write has returned true.",
+      ],
+    },
+    {
+      goal: "crashes and mixed faults",
+      text: "“We cannot say what happened. It was a bad day.”\n\nA call can still take effect after you have given up on it, or after a crash. A crashed server's lock stays taken for the rest of its `ttlMs`. Every request must be answered within 30 seconds after the faults end. These runs mix all the troubles at random.",
+      hints: [
+        "A token protects one read and one write. If two writes carry the same token, `zone` cannot tell which of them is out of date.",
+        "Take the lock for about a second, and use each token for exactly one read and at most one write, both with that token as their `epoch`. Write only if the list lacks the host. Wait for each reply without a timeout, and start again with a new token after a refusal.",
+      ],
+    },
+  ],
   words: {
     addHost: ({ host }: Asked) => `add ${host}`,
     acquire: (_, token: number | null) => ["ask for the lock", token === null ? "taken" : `token ${token}`],

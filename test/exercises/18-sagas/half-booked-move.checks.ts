@@ -83,6 +83,30 @@ export default repairExercise<Asked>({
   ],
   difference:
     "The solution waits for each supplier as long as it takes. A timeout is safe too, provided that the outcome is decided in one place before anything is undone.",
+  incidentHints: [
+    "The crew was reserved, and only the reply was late. A timeout is no refusal: it leaves open whether the call has taken effect.",
+    "Remove the timeout from `reserve`, and wait for each supplier's reply as long as it takes.",
+  ],
+  complaints: [
+    {
+      goal: "two handlers for one job",
+      text: "“The customer clicked twice. She got an answer, but the suppliers' books say something else.”\n\nA client repeats its request, at either server, so two handlers can work on one job at once. They can get different replies, since a supplier that has refused may have something free a moment later. A call can be delayed for any time, even beyond its server's crash.\n\n- `close { job }`, at a supplier, cancels the reservation, and makes every later `reserve` for that job return false.\n- `putIfAbsent { key, value }`, at `db`, stores the value only if the key has none, and returns the value that the key then has.",
+      titles: ["a request comes again while its handler waits", "one server stalls halfway"],
+      hints: [
+        "One handler must not undo what another has promised. The job needs a single outcome, which is fixed in one atomic step before anything is undone, and which every handler follows.",
+        "When a job has failed, the other handler may hold a reservation that yours never made, or have a `reserve` still on its way. The undoing must cover both suppliers, and it must last.",
+        'Try the reservations, and undo nothing yet. Offer your outcome to `db` with `putIfAbsent`, and go on with the outcome that it returns. If that is "failed", `close` the job at both suppliers, and wait for their replies. Then answer with the stored outcome.',
+      ],
+    },
+    {
+      goal: "crashes and mixed faults",
+      text: "“A server restarted during the night. We have paid for a van for a move that had failed.”\n\nA server can crash between any two calls, and the client then asks again. A supplier can be silent for any time. Within 30 seconds after the faults end, every request must be answered, and no failed job may have a reservation. These runs mix all the troubles at random.",
+      hints: [
+        'A stored "failed" shows that a handler has decided. It does not show that this handler lived long enough to undo the reservations.',
+        'Never answer "failed" straight from `db`. Every handler that learns of this outcome, from `putIfAbsent` or from `get`, must first `close` the job at both suppliers, and wait for both replies with no limit on time or tries. The simplest way is to remove the early return.',
+      ],
+    },
+  ],
   words: {
     ...tableWords,
     book: ({ job }: Asked) => `book ${job}`,

@@ -86,6 +86,29 @@ export default repairExercise<Asked>({
   ],
   difference:
     "The solution writes a row whose only purpose is to conflict, which is called materialising the conflict. That row could also hold the sailing's total weight.",
+  incidentHints: [
+    "This is write skew: both transactions read the same snapshot, and wrote different rows. Another look before the commit would not help. Two bookings of one sailing must be made to conflict.",
+    "Before the commit, let the same transaction also `put` one row that all bookings of this sailing share: in a table of your own, with the sailing as its key, and any value. The loop already starts again when a commit is refused.",
+  ],
+  complaints: [
+    {
+      goal: "many conflicts in a row",
+      text: "“On the first day of the holidays, one lorry's booking lost to one car after another, and then it went wrong.”\n\nOther bookings can commit before yours any number of times. A vehicle may be turned away only if it does not fit beside those that have a row.\n\nFor example, after 5 cars of 1 tonne each, a lorry of 35 tonnes must still get its place.",
+      titles: ["a rival gets ahead again and again"],
+      hints: [
+        "A refused commit says that another booking was faster. It says nothing about the weight.",
+        "Write the sailing's shared row in every attempt, whatever the server, the weight or the load. After a refused commit, begin a new transaction and scan again, with no limit on tries.",
+      ],
+    },
+    {
+      goal: "repeats and mixed faults",
+      text: "“We cannot say what happened. It was a bad day.”\n\nA server can crash at any moment, and restarts with only what it has saved. A client repeats its request, at either server, until it is answered. A call can still take effect after you have given up on it. One vehicle can book several sailings. Every request must be answered within 30 seconds after the faults end.",
+      hints: [
+        "Another run of your handler may have booked this vehicle already. Its row in this sailing's table is the only sure sign of that.",
+        "In each attempt, scan the sailing's table, and answer true at once if it has the vehicle's row. Otherwise check the weight, write both the vehicle's row and the sailing's shared row, and answer true only if the commit returns true. Use no timeout, and keep nothing in the server's state.",
+      ],
+    },
+  ],
   words: {
     board: ({ vehicle, tonnes }: Asked) => `board ${vehicle} (${tonnes} t)`,
     begin: () => "begin",

@@ -99,6 +99,29 @@ export default repairExercise<Asked>({
     "The solution keeps one offset beside the totals, and does not use the broker's. An offset for each turbine works too, and then the broker's offset only saves work after a restart.",
   servers: ["A"],
   entrance: "broker",
+  incidentHints: [
+    "The total is stored in `db`, and the offset at the broker. In either order, a crash between the two counts a reading twice or not at all. Which call can change two things in one step?",
+    "Keep the offset in `db`, under a key of your own, and stop using the broker's. In each round, get that offset (no value means 0), fetch from there, and take the first reading. Get its turbine's total, and store the new total and the next offset in one `write`.",
+  ],
+  complaints: [
+    {
+      goal: "a write from before a crash",
+      text: "“Some time after a restart, a total was wrong again.”\n\nA call from before a crash can take effect after the restart, however much later.\n\n`write { values, expected }` can have a condition. If a key of the object `expected` has another value in `db` than given there (`null` for none), it stores nothing and returns false.",
+      titles: ["an old request"],
+      hints: [
+        "The restarted server cannot stop a write that is already on its way, so that write must carry its own condition. Which value in `db` changes with every reading that is counted?",
+        "Give each `write` an `expected` with your offset's key, and the value that you read for it: `null` if there was none. Read the offset before the total. After a write, whether it was refused or not, start the next round by reading the offset from `db` again.",
+      ],
+    },
+    {
+      goal: "long waits and mixed faults",
+      text: "“We cannot say what happened. It was a bad day.”\n\nA service may put off a request for any time, and a call can still take effect after you have given up on it. Two readings can look alike, and both count. At the latest 30 seconds after the faults end, each total must equal the sum of its readings. These runs mix all the troubles at random.",
+      hints: [
+        "A late write can land between any two of your reads. The condition notices that only if it names the value that you read first.",
+        "In every round, read the offset from `db` first, and then the reading and its total. Write the new total and the next offset together, with the old offset in `expected`. Carry nothing over from one round to the next, and wait for each reply without a timeout.",
+      ],
+    },
+  ],
   words: {
     append: ({ turbine, kwh }: Reading) => `report ${kwh} kWh for ${turbine}`,
     fetch: ({ from }: { from: number }, readings: Reading[] | null) => [

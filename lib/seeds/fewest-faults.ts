@@ -2,6 +2,7 @@
  * Shrinks a run that fails the `check` function of `checkSeeds`. That function needs a complete simulation, so faults
  * are removed instead of moves. Random losses and duplicates first become explicit faults, one per message.
  */
+import { withoutEffect } from "../sim/link-options";
 import { drop, duplicate, OptionError, simulate } from "../sim";
 import type { Fault, PlannedOptions, Run, SimulateOptions } from "../sim";
 import type { TraceEvent } from "../trace/trace";
@@ -49,10 +50,8 @@ function faultsOf(run: Run): readonly Fault[] {
 
 /** The same simulation, with random losses and duplicates replaced by explicit faults where possible. */
 function withExplicitFaults({ options, trace }: Run): PlannedOptions {
-  const { loss: _loss, duplication: _duplication, links = {}, ...network } = options.network ?? {};
-  const plainLinks = Object.entries(links).map(
-    ([name, { loss: _linkLoss, duplication: _linkDuplication, ...link }]) => [name, link],
-  );
+  const { links = {}, ...network } = withoutEffect("loses or copies", options.network ?? {});
+  const plainLinks = Object.entries(links).map(([name, link]) => [name, withoutEffect("loses or copies", link)]);
   return {
     ...options,
     network: { ...network, links: Object.fromEntries(plainLinks) },
@@ -62,7 +61,7 @@ function withExplicitFaults({ options, trace }: Run): PlannedOptions {
 
 function withoutRandomLinkFaults(fault: Fault): readonly Fault[] {
   if (fault.kind !== "link") return [fault];
-  const { loss: _loss, duplication: _duplication, ...options } = fault.options;
+  const options = withoutEffect("loses or copies", fault.options);
   return Object.keys(options).length === 0 ? [] : [{ ...fault, options }];
 }
 

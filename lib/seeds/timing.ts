@@ -8,6 +8,7 @@
 import type { Millis, NodeId } from "../protocol";
 import type { Fault, LinkOptions, PlannedOptions } from "../sim";
 import { distributionOf } from "../sim/latency";
+import { hasDelays, latencyOf, maxExtraDelayOf } from "../sim/link-options";
 import type { Distribution } from "../sim";
 
 /** A constraint on the time that passes between the moves with the numbers `from` and `to`. */
@@ -100,12 +101,28 @@ export function timingOf(
   };
 }
 
-export function changesTimes(fault: Fault): boolean {
-  if (fault.kind !== "link")
-    return ["delay", "hold", "scaleLatency", "scaleLoad", "pause", "slow", "clock"].includes(fault.kind);
-  const { latencyMs, reordering, reorderingMs, bandwidthBytesPerMs } = fault.options;
-  return (latencyMs ?? reordering ?? reorderingMs ?? bandwidthBytesPerMs) !== undefined;
-}
+/** Whether each kind of fault changes latencies, timers or clocks. For a link's fault, that depends on its options. */
+const timeChangingKinds: Record<Exclude<Fault["kind"], "link">, boolean> = {
+  crash: false,
+  crashInStep: false,
+  restart: false,
+  partition: false,
+  cut: false,
+  loseSaves: false,
+  tearSaves: false,
+  drop: false,
+  duplicate: false,
+  delay: true,
+  hold: true,
+  scaleLatency: true,
+  scaleLoad: true,
+  pause: true,
+  slow: true,
+  clock: true,
+};
+
+export const changesTimes = (fault: Fault): boolean =>
+  fault.kind === "link" ? hasDelays(fault.options) : timeChangingKinds[fault.kind];
 
 /** Whether the fault may change this link's latency. A name not in `nodes` is a role, which any node may have. */
 function mayDelayLink(fault: Fault, from: NodeId, to: NodeId, nodes: readonly NodeId[]): boolean {
@@ -123,11 +140,9 @@ function mayDelayNode(fault: Fault, node: NodeId, nodes: readonly NodeId[]): boo
   return fault.node === node || !nodes.includes(fault.node);
 }
 
-/** Order adds nothing to the range: a message waits only for earlier ones, which have earlier deadlines. */
 function linkRange(link: LinkOptions): Range {
-  const [minMs, maxMs] = rangeOf(distributionOf(link.latencyMs ?? [5, 15]));
-  if (link.bandwidthBytesPerMs !== undefined) return [minMs, Infinity];
-  return [minMs, maxMs + ((link.reordering ?? 0) > 0 ? (link.reorderingMs ?? 50) : 0)];
+  const [minMs, maxMs] = rangeOf(distributionOf(latencyOf(link)));
+  return [minMs, maxMs + maxExtraDelayOf(link)];
 }
 
 /** The smallest and largest value that a distribution can produce. */

@@ -5,6 +5,7 @@ import type { LinkOptions } from "./options";
 import { kindOf } from "../step";
 import { distributionOf, samplerOf } from "./latency";
 import type { Distribution } from "./latency";
+import { latencyOf, linkDefaults } from "./link-options";
 import { createRandom } from "./random";
 import type { Random } from "./random";
 import type { SimulatedNode } from "./node";
@@ -29,6 +30,8 @@ interface InFlightCopy {
   readonly madeMs: Millis;
   arrivesMs: Millis;
 }
+
+const defaultedNames = Object.keys(linkDefaults) as (keyof typeof linkDefaults)[];
 
 const noCopies: readonly InFlightCopy[] = [];
 
@@ -72,7 +75,7 @@ export class Link<Node extends SimulatedNode> {
   private sampleCopyLatency!: () => number;
   /** Whether only latency applies: the fast path. */
   private hasOnlyLatency = true;
-  private effectiveOptions!: Required<Omit<LinkOptions, "latencyMs">>;
+  private effectiveOptions!: typeof linkDefaults;
   private latencyFactor = 1;
   private sentCount = 0;
   private readonly sentCountByKind = new Map<string, number>();
@@ -126,22 +129,14 @@ export class Link<Node extends SimulatedNode> {
 
   private resolveOptions(): void {
     const merged: LinkOptions = Object.assign({}, this.options, ...this.overrides);
-    const latency = distributionOf(merged.latencyMs ?? [5, 15]);
+    const latency = distributionOf(latencyOf(merged));
     this.sampleLatency = this.samplerOf(latency, "latency");
-    this.effectiveOptions = {
-      loss: merged.loss ?? 0,
-      duplication: merged.duplication ?? 0,
-      corruption: merged.corruption ?? 0,
-      reordering: merged.reordering ?? 0,
-      reorderingMs: merged.reorderingMs ?? 50,
-      ordered: merged.ordered ?? false,
-      bandwidthBytesPerMs: merged.bandwidthBytesPerMs ?? Infinity,
-    };
-    const { loss, duplication, corruption, reordering, ordered, bandwidthBytesPerMs } = this.effectiveOptions;
-    if (duplication > 0) this.sampleCopyLatency = this.samplerOf(latency, "copies");
-    this.hasBandwidth = bandwidthBytesPerMs < Infinity;
-    this.hasOnlyLatency =
-      loss + duplication + corruption + reordering === 0 && !ordered && !this.hasBandwidth && this.faults.length === 0;
+    const changed = defaultedNames.filter((name) => (merged[name] ?? linkDefaults[name]) !== linkDefaults[name]);
+    this.effectiveOptions = linkDefaults;
+    for (const name of changed) this.effectiveOptions = { ...this.effectiveOptions, [name]: merged[name] };
+    if (this.effectiveOptions.duplication > 0) this.sampleCopyLatency = this.samplerOf(latency, "copies");
+    this.hasBandwidth = this.effectiveOptions.bandwidthBytesPerMs < Infinity;
+    this.hasOnlyLatency = changed.length === 0 && this.faults.length === 0;
   }
 
   /** Each purpose has its own random stream, so changing one option does not change the others' random numbers. */

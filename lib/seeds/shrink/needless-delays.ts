@@ -4,6 +4,7 @@
  */
 import { OptionError, simulate } from "../../sim";
 import type { Fault, LinkOptions, PlannedOptions, Run } from "../../sim";
+import { withoutEffect } from "../../sim/link-options";
 import { PredicateError } from "../../sim/properties";
 import { participantsOf } from "../options";
 import type { Participants } from "../participants";
@@ -74,7 +75,7 @@ function withoutDelayOf(fault: Fault): Removal {
 /** A link's fault keeps its losses and duplicates. */
 function untimedPartOf(fault: Fault): readonly Fault[] {
   if (fault.kind !== "link") return [];
-  const { latencyMs: _latency, reordering: _chance, reorderingMs: _delay, ...options } = unlimited(fault.options);
+  const options = withoutEffect("delays", fault.options);
   return Object.keys(options).length === 0 ? [] : [{ ...fault, options }];
 }
 

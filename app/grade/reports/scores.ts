@@ -2,7 +2,7 @@
  * The score tables, with a row per learner: `scores.csv` for programs, and `scores-spreadsheet.csv` for people.
  * Teachers' scripts rely on the plain values and the column order of `scores.csv`, so add new columns at the end.
  */
-import type { Measure, SubmissionResult } from "../../../lib/grade/result";
+import type { ExerciseResult, Measure, SubmissionResult } from "../../../lib/grade/result";
 import { costOf } from "./design-costs";
 import { formulaSafeCsv, spreadsheetFile } from "./csv";
 import type { Cell } from "./csv";
@@ -28,53 +28,63 @@ export function scoresFiles(
   return { forPrograms: formulaSafeCsv(table), forSpreadsheets: spreadsheetFile(table, separator) };
 }
 
-function scoresTable(results: readonly SubmissionResult[], ungraded: readonly string[]): readonly (readonly Cell[])[] {
+/** A column, and a graded learner's cell in it. */
+interface Column {
+  readonly heading: string;
+  cell(result: SubmissionResult): Cell;
+  /** The cell of a learner whose submission was not reached. Default: empty. */
+  ungradedCell?(learner: string): Cell;
+}
+
+const exerciseIn = ({ exercises }: SubmissionResult, id: string): ExerciseResult | undefined =>
+  exercises.find((exercise) => exercise.id === id);
+
+const costIn = (result: SubmissionResult, id: string): Measure | undefined =>
+  costOf(exerciseIn(result, id) ?? { checks: [] });
+
+/** A score is left empty if checks timed out, because it is not final. */
+function exerciseColumn(id: string): Column {
+  return {
+    heading: id,
+    cell: (result) => (exerciseIn(result, id)?.unjudged ? "" : (exerciseIn(result, id)?.score ?? 0)),
+  };
+}
+
+const costColumns = (id: string): readonly Column[] => [
+  { heading: `${id} cost`, cell: (result) => costIn(result, id)?.value ?? "" },
+  { heading: `${id} par`, cell: (result) => costIn(result, id)?.par ?? "" },
+];
+
+function columnsOf(results: readonly SubmissionResult[]): readonly Column[] {
   const ids = [...new Set(results.flatMap(({ exercises }) => exercises.map(({ id }) => id)))].toSorted();
-  const costIn = ({ exercises }: SubmissionResult, id: string): Measure | undefined =>
-    costOf(exercises.find((exercise) => exercise.id === id) ?? { checks: [] });
   const designs = ids.filter((id) => results.some((result) => costIn(result, id)));
-  const costColumns = designs.flatMap((id) => [`${id} cost`, `${id} par`]);
-  const extraColumns = ["name", "id", "handed_in_at", "late", "points_by_hand", "comment", "total", ...costColumns];
-  const header = ["learner", "score", "max_score", "sandbox", ...ids, "problems", "not_handed_in", ...extraColumns];
-  const rows = results.map((result): Cell[] => {
-    const { learner, maxScore, sandbox, exercises } = result;
-    // "Unjudged" means that checks timed out, so the score is not final.
-    const score = isUnjudged(result) ? "" : result.score;
-    const byId = new Map(exercises.map((exercise) => [exercise.id, exercise.unjudged ? "" : exercise.score]));
-    const missing = exercises.filter((exercise) => exercise.missing).map(({ id }) => id);
-    const scores = ids.map((id) => byId.get(id) ?? 0);
-    const { name = "", id = "", handedIn, late = "", byHand } = result;
-    const time = handedIn === undefined ? "" : formatLocalTime(handedIn);
-    const extraCells = [
-      name,
-      id,
-      time,
-      late,
-      byHand?.points ?? "",
-      byHand?.comment ?? "",
-      awaitsGrade(result) ? "" : totalOf(result),
-      ...designs.map((design) => costIn(result, design)).flatMap((cost) => [cost?.value ?? "", cost?.par ?? ""]),
-    ];
-    return [
-      learner,
-      score,
-      maxScore,
-      sandbox,
-      ...scores,
-      problemsOf(result).join("; "),
-      missing.join("; "),
-      ...extraCells,
-    ];
-  });
-  const ungradedRows = ungraded.map((learner) => [
-    learner,
-    "",
-    "",
-    "",
-    ...ids.map(() => ""),
-    notGradedMessage,
-    "",
-    ...extraColumns.map(() => ""),
-  ]);
-  return [header, ...rows, ...ungradedRows];
+  return [
+    { heading: "learner", cell: ({ learner }) => learner, ungradedCell: (learner) => learner },
+    { heading: "score", cell: (result) => (isUnjudged(result) ? "" : result.score) },
+    { heading: "max_score", cell: ({ maxScore }) => maxScore },
+    { heading: "sandbox", cell: ({ sandbox }) => sandbox },
+    ...ids.map(exerciseColumn),
+    { heading: "problems", cell: (result) => problemsOf(result).join("; "), ungradedCell: () => notGradedMessage },
+    {
+      heading: "not_handed_in",
+      cell: ({ exercises }) => exercises.flatMap(({ id, missing }) => (missing ? id : [])).join("; "),
+    },
+    { heading: "name", cell: ({ name = "" }) => name },
+    { heading: "id", cell: ({ id = "" }) => id },
+    { heading: "handed_in_at", cell: ({ handedIn }) => (handedIn === undefined ? "" : formatLocalTime(handedIn)) },
+    { heading: "late", cell: ({ late = "" }) => late },
+    { heading: "points_by_hand", cell: ({ byHand }) => byHand?.points ?? "" },
+    { heading: "comment", cell: ({ byHand }) => byHand?.comment ?? "" },
+    { heading: "total", cell: (result) => (awaitsGrade(result) ? "" : totalOf(result)) },
+    ...designs.flatMap(costColumns),
+  ];
+}
+
+function scoresTable(results: readonly SubmissionResult[], ungraded: readonly string[]): readonly (readonly Cell[])[] {
+  const columns = columnsOf(results);
+  return [
+    columns.map(({ heading }) => heading),
+    ...results.map((result) => columns.map((column) => column.cell(result))),
+    ...ungraded.map((learner) => columns.map((column) => column.ungradedCell?.(learner) ?? "")),
+  ];
 }

@@ -79,3 +79,10 @@ test("every sign that begins a formula is escaped, also in a text too long for a
   expect(firstCells(forPrograms).slice(1)).toEqual(learners.map((learner) => `'${learner}`));
   expect(firstCells(forSpreadsheets).slice(-2)).toEqual([`="${learners[4]}"`, `'${learners[5]}`]);
 });
+
+test("no released column moves: a new one goes at the end of this list", () => {
+  const [headings] = csvRows(scoresFiles([result("ada")]).forPrograms);
+  expect(headings!.join(" ")).toBe(
+    `learner score max_score sandbox ${greeter.id} problems not_handed_in name id handed_in_at late points_by_hand comment total`,
+  );
+});

@@ -9,6 +9,7 @@ import { build } from "esbuild";
 import { subsetFontsPlugin } from "./build-fonts.mjs";
 import { protocolModules } from "./count-protocols.mjs";
 import { removeOthers, replaceFile } from "./replace-files.mjs";
+import { splitRecordsPlugin } from "./split-records.mjs";
 import { root } from "../bin/setup.mjs";
 
 const sourceFolder = join(root, "app/page");
@@ -148,6 +149,7 @@ async function bundle() {
       trimTemmlPlugin,
       protocolModules,
       sharedVegaPlugin,
+      splitRecordsPlugin,
       subsetFontsPlugin,
     ],
     alias: { entities: join(sourceFolder, "prose/entities.ts") },

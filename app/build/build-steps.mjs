@@ -43,6 +43,8 @@ export const steps = {
       ...pageConfigFiles,
       "app/build/build-fonts.mjs",
       "app/build/count-protocols.mjs",
+      "app/build/split-records.mjs",
+      "app/course/released-chapters.json",
       "app/page/index.html",
       "app/site/browsers.json",
       "app/dist/protocol-files.json",

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { codeVersionOf, followAnchor } from "../../../app/course/earlier-chapter-versions";
+import { codeVersionOf, followAnchor, releasedCode } from "../../../app/course/earlier-chapter-versions";
 import { readNotebook, type Notebook } from "../../../app/notebook/notebook";
 import { takeNotebookNotice } from "../../../app/notebook/notice";
 import { controlAt } from "../../../app/page/model/control";
@@ -26,20 +26,23 @@ const edited = (notebook: Notebook, isEdited: (id: string) => boolean = () => tr
   ...notebook,
   cells: notebook.cells.map((cell) => (isEdited(cell.id) ? { ...cell, source: "1;" } : cell)),
 });
-const fifth = releasedVersionsOf("05-two-generals").get(5)!;
+const fifth = (await releasedVersionsOf("05-two-generals")).get(5)!;
 
-test.each(formatsFrom(2))("the record of format %i has each cell's code, and its address leads somewhere", (format) => {
-  for (const [file, cells] of Object.entries(keptPrograms[format - 1]!.notebooks)) {
-    const chapter = file.replace(".ipynb", "");
-    const [then, now] = [releasedVersionsOf(chapter).get(format)!, today(chapter)];
-    expect(then.cells.map(({ id, source }) => [id, source])).toEqual(cells.map(({ id, source }) => [id, source]));
-    const ids = now.cells.map(({ id }) => id);
-    for (const { id } of cells) expect(ids).toContain(cellAtAnchor(chapter, `cell-${id}`, now));
-  }
-});
+test.each(formatsFrom(2))(
+  "the record of format %i has each cell's code, and its address leads somewhere",
+  async (format) => {
+    for (const [file, cells] of Object.entries(keptPrograms[format - 1]!.notebooks)) {
+      const chapter = file.replace(".ipynb", "");
+      const [then, now] = [(await releasedVersionsOf(chapter)).get(format)!, today(chapter)];
+      expect(then.cells.map(({ id, source }) => [id, source])).toEqual(cells.map(({ id, source }) => [id, source]));
+      const ids = now.cells.map(({ id }) => id);
+      for (const { id } of cells) expect(ids).toContain(await cellAtAnchor(chapter, `cell-${id}`, now));
+    }
+  },
+);
 
 test.each([1, 2, 3, 4])("a link of form %i brings the code of its time, also when it is sent on", async (form) => {
-  const then = releasedVersionsOf("05-two-generals").get(form + 1)!;
+  const then = (await releasedVersionsOf("05-two-generals")).get(form + 1)!;
   expect((await opened(linkOf(form, "two-bobs"), then)).course).toBe(then);
   const changes = [
     edited(then, (id) => id === "two-bobs"),
@@ -83,6 +86,17 @@ test("a new link finds its release by its code, and a teacher's own chapter is n
   expect(codeVersionOf((await opened(await linkIn(fifth), teachers)).course!)).toBe(codeVersionOf(fifth));
   expect((await opened(await linkIn(teachers), teachers)).course).toBe(teachers);
   expect((await opened(await linkIn(teachers), edited(fifth))).course).toEqual(edited(fifth));
+});
+
+test("the records that the page loads for a chapter have all its releases, and nothing of another", async () => {
+  const { recordsOfChapter } = await import(new URL("../../../app/build/split-records.mjs", import.meta.url).href);
+  const records = read("app/course/released-chapters.json");
+  const chapter = "05-two-generals";
+  const own = recordsOfChapter(records, chapter);
+  const codeIn = (some: typeof records) =>
+    some.releases.flatMap((one: never) => releasedCode(some, one, chapter) ?? []);
+  expect(codeIn(own)).toEqual(codeIn(records));
+  expect(JSON.stringify(own).length).toBeLessThan(JSON.stringify(records).length / 10);
 });
 
 test("a place that is gone leads to its successor, or near to where it was", () => {

@@ -45,7 +45,7 @@ const browserCopies: ChapterCopyStorage = {
   },
   writeBase,
   readReleases: async (chapter) => [
-    ...(await import("../../model/earlier-versions")).releasedVersionsOf(chapter).values(),
+    ...(await (await import("../../model/earlier-versions")).releasedVersionsOf(chapter)).values(),
   ],
   async backUp(name) {
     const copy = await (await readersStore()).read(copyPathOf(name));

@@ -155,7 +155,7 @@ export async function openLinkedCode(chapter: string | null, address: LinkAddres
   const code = link.title === undefined ? new LinkedCode(chapter, course, link) : new LinkedCode(null, null, link);
   if (chapter !== null && currentChapter !== null && indexOf(currentChapter, code.anchorCellId) < 0) {
     const { cellAtAnchor } = await import("../../model/earlier-versions");
-    code.anchorCellId = cellAtAnchor(chapter, `cell-${code.anchorCellId}`, currentChapter) ?? code.anchorCellId;
+    code.anchorCellId = (await cellAtAnchor(chapter, `cell-${code.anchorCellId}`, currentChapter)) ?? code.anchorCellId;
   }
   return code;
 }

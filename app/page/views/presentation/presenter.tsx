@@ -190,7 +190,7 @@ async function goToLinkedCell(chapter: OpenChapter): Promise<void> {
   const anchor = link.section === null ? `cell-${link.cell}` : `section-${link.section}`;
   const cell =
     outline(notebook).find(({ slug }) => slug === link.section)?.cellId ??
-    (await import("../../model/earlier-versions")).cellAtAnchor(chapter.id, anchor, notebook);
+    (await (await import("../../model/earlier-versions")).cellAtAnchor(chapter.id, anchor, notebook));
   if (cell !== null && route.peek() === link) route.value = { ...link, section: null, cell };
 }
 

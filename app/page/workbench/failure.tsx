@@ -173,7 +173,7 @@ function Evidence({ session, selectedStep, check, source }: FailureProperties): 
         <span class="soft grow">{formatRunFacts(check)}</span>
         {hasStoryboard && run ? (
           <button type="button" class="quiet" onClick={toggleWholeRun}>
-            {showsWholeRun ? "Back to the storyboard" : "Open the whole run"}
+            {showsWholeRun ? "Back to the key steps" : "Open the whole run"}
           </button>
         ) : null}
       </div>

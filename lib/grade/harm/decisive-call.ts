@@ -100,14 +100,14 @@ function callerText({ name, node }: NotedCall, calls: readonly NotedCall[]): str
 
 /** What a call did, and what the rule does instead. Timers are named only if nothing else differs. */
 function comparedText(own: NotedCall, right: NotedCall): string {
-  if (own.text !== right.text) return `${own.text}. The rule ${right.text}.`;
+  if (own.text !== right.text) return `${own.text}. Correct code ${right.text}.`;
   const differing = Object.keys({ ...own.timers, ...right.timers }).filter(
     (timer) => own.timers[timer] !== right.timers[timer],
   );
   if (differing.length === 0) return `${own.text}.`;
   const timersText = ({ timers }: NotedCall): string =>
     differing.map((timer) => `${timers[timer] ?? "does not touch"} the timer "${timer}"`).join(" and ");
-  return `${own.text}. It ${oneLine(timersText(own))}. The rule ${timersText(right)}.`;
+  return `${own.text}. It ${oneLine(timersText(own))}. Correct code ${timersText(right)}.`;
 }
 
 /** A message that has nothing but its kind is called by that. */

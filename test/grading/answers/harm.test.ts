@@ -24,7 +24,7 @@ test("the mistake of figure 8 loses Sam's seat, and the story changes no score",
   expect([plain.harm, plain.checks]).toEqual([undefined, result.checks]);
   const { lines, mark, figure } = result.harm!;
   // An earlier call differs from the rule too, but does no harm yet.
-  expect(mark!.text).toMatch(/commits up to entry 2\. The rule commits nothing new\./);
+  expect(mark!.text).toMatch(/commits up to entry 2\. Correct code commits nothing new\./);
   expect(lines[mark!.line]).toContain("Sam is told: booked");
   expect(figure).toMatch(/A \(list: Sam\) +\[term 1\] +\[Sam/);
   expect(reportOf(result)).toMatch(/his booking is gone[^]*log \[term 1\]\[term 2\]: expected 0, got 2/);
@@ -116,7 +116,7 @@ test("the chapter's helper may be imported", async () => {
 test("the marked call shows the field in which a message differs from the rule's", async () => {
   const id = "17-two-and-three-phase-commit/participant";
   const { harm } = await checked(id, textOf(id, "solution").replace(/"Vote", yes[^}]*/g, '"Vote", yes: canCommit '));
-  expect(harm!.mark!.text).toMatch(/yes: true.*The rule .*yes: false/);
+  expect(harm!.mark!.text).toMatch(/yes: true.*Correct code .*yes: false/);
 });
 
 test.each([
@@ -162,7 +162,7 @@ describe("a story shows the cause", () => {
 
   test("that is only a timer", () => {
     expect(harmOf("14-raft-election/request-vote", "no-timer").mark!.text).toMatch(
-      /It does not touch the timer "election"\. The rule sets the timer "election"\.$/,
+      /It does not touch the timer "election"\. Correct code sets the timer "election"\.$/,
     );
   });
 });
@@ -204,7 +204,10 @@ describe("a teacher's exercise", () => {
       grading.findHarm(exercise, grading.directAnswer({ createLock: create }), (error) => errors.push(error));
     const harm = harmOf(() => ({ take: () => true }))!;
     expect(errors).toEqual([]);
-    expect(harm.mark).toEqual({ line: 1, text: expect.stringContaining("returns true. The rule returns false.") });
+    expect(harm.mark).toEqual({
+      line: 1,
+      text: expect.stringContaining("returns true. Correct code returns false."),
+    });
     expect(harm.bundle!["image/svg+xml"]).toContain("Granted");
     expect(harmOf(() => ({ take: () => false }))!.kind).toBe("no answer");
     expect(harmOf(createLock)).toBeUndefined();

@@ -29,7 +29,7 @@ const harm = {
   kind: "broken promise",
   sentence: "Ann pays twice.",
   lines: ["Ann asks.", "She asks again.", "She looks."],
-  mark: { line: 1, text: "Yours pays. The rule refuses." },
+  mark: { line: 1, text: "Yours pays. Correct code refuses." },
   figure: "A [x]\nB [y]",
   bundle: { "text/plain": "the story" },
 } as const;
@@ -91,7 +91,7 @@ describe("a report", () => {
           1. Ann asks.
           2. She asks again.
              ↑ Yours pays.
-               The rule refuses.
+               Correct code refuses.
           3. She looks.
         Ann pays twice.
              A [x]

@@ -124,7 +124,7 @@ test("the player stops at each sentence with its messages, and says the mark and
     (bundle![playerMimeType] as PlayerModel).narration!.stops.map(({ text, arrows }) => [text, arrows.length]),
   ).toEqual([
     ["It is lost.", 1],
-    ["Bob asks. After this call it is too late: your take() returns 12. The rule returns 1.", 2],
+    ["Bob asks. After this call it is too late: your take() returns 12. Correct code returns 1.", 2],
     ["The lock is down. Many hold it.", 1],
   ]);
   const record = emptyRecord();

@@ -273,7 +273,7 @@ describe("a failure", () => {
     await settled(() => movePlayerTo(50));
     expect([read(".workbench-status"), marks()]).toEqual(["event 50", ["31 step-ran", "32 step-line"]]);
     await settled(() => movePlayerTo(140));
-    await press("Back to the storyboard");
+    await press("Back to the key steps");
     expect([read(".is-chosen th"), read(".whole-run, .replay")]).toEqual(["14 |", ""]);
   });
 

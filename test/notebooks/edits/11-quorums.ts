@@ -3,6 +3,18 @@ import type { Edit } from "../edits";
 
 const oneWrite = ["W = slider(2,", "W = slider(1,"] as const;
 
+const twoWritesAtOnce = `
+const hasty = sequential({
+  state: () => ({ writes: 0 }),
+  *main(node: Client) {
+    yield* node.all([askThenWrite(node, "lamp", 2), askThenWrite(node, "chair", 2)]);
+  },
+});
+const { trace: hastyTrace } = simulate({ protocol: { A: namedReplica, B: namedReplica, C: namedReplica, Ann: hasty } });
+const hastyPuts = hastyTrace.events.flatMap((event) =>
+  event.kind === "send" && event.to === "A" && event.message.kind === "put" ? [event.message] : []);
+console.log(hastyPuts.map(({ value, version, writer }) => value + " is " + version + writer).sort().join(", "));`;
+
 export const edits: Edit[] = [
   { invited: "first-explained", cell: "first-run", replace: [oneWrite], shows: /shows an empty basket/ },
   {
@@ -73,5 +85,12 @@ export const edits: Edit[] = [
     ],
     run: "summary-check",
     shows: /a restart of B +✗.*\n.*that restarts +✗.*\n.*a duplicate +✗/,
+  },
+  // The limit that the text states: one client's simultaneous writes share a version.
+  {
+    invited: "abd-rounds",
+    cell: "ask-first",
+    replace: [['checkStore(namedRead, [write("chair"), read], askThenWrite, namedReplica);', twoWritesAtOnce]],
+    shows: /^chair is 1Ann, lamp is 1Ann$/m,
   },
 ];

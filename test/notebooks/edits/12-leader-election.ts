@@ -65,4 +65,23 @@ export const edits: Edit[] = [
     run: "asleep",
     shows: /A: lease from 5 to 155 ms[^]*B: lease from 155 to 305 ms/,
   },
+  // A leader that keeps its lease needs both the count and the token.
+  {
+    invited: "many-writes",
+    cell: "counted-writes",
+    replace: [["stamp.count < highest.count", "false"]],
+    shows: /^token, count +✗ the orders get 4711, 4712, 4712/m,
+  },
+  {
+    invited: "many-writes",
+    cell: "counted-writes",
+    replace: [["stamp.count <", "stamp.count <="]],
+    shows: /^token, count +✗ the orders get no number/m,
+  },
+  {
+    invited: "many-writes",
+    cell: "counted-writes",
+    replace: [["stamp.token < highest.token", "stamp.count < highest.count"]],
+    shows: /^token, count +✓[^]*✗ B takes over: .*the leader B is refused/m,
+  },
 ];

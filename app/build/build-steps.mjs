@@ -81,6 +81,8 @@ const cliSteps = ["library", "protocols", "app", "updater"];
 /** Named groups of steps. A step's own name is a target too. */
 export const targets = {
   commands: cliSteps,
+  // A new project may be bundled for a browser.
+  project: [...cliSteps, "library-modules"],
   server: [...cliSteps, "page", "prerender"],
   "first-page": ["library", "protocols", "app", "page", "prerender"],
   tab: [...cliSteps, "tab-compiler", "tab-library", "tab-incidents", "tab-exercises"],

@@ -29,13 +29,18 @@ export interface FormattedReport {
   readonly text: string;
   /** The code of a notebook cell that replays the smallest failing run. */
   readonly replay: string;
+  /** The seed of that run, if one failed. */
+  readonly seed?: number | undefined;
 }
 
 /** A thread's reply. It has also failed if a handler is stuck. */
 export type SeedsResponse =
   | ({ readonly kind: "checked" } & SeedResults)
   | ({ readonly kind: "reported" } & FormattedReport)
-  | { readonly kind: "failed"; readonly message: string };
+  | { readonly kind: "failed"; readonly message: string; readonly seed?: number | undefined };
+
+/** The seed that is being simulated. Shrinking plays other runs than a seed's. */
+let currentSeed: number | undefined;
 
 function handleRequest(request: SeedsRequest, file: UserFile): SeedsResponse {
   const options = {
@@ -43,27 +48,36 @@ function handleRequest(request: SeedsRequest, file: UserFile): SeedsResponse {
     onProgress: () => undefined,
   };
   if (request.kind === "check") {
-    const results: SeedResults = checkSeeds({ ...options, seeds: request.seeds, shrink: false });
+    const run: CheckSeedsOptions["run"] = (seed) => options.run((currentSeed = seed));
+    const results: SeedResults = checkSeeds({ ...options, run, seeds: request.seeds, shrink: false });
+    currentSeed = undefined;
     return { kind: "checked", ...results, remarks: [...(results.remarks ?? []), ...file.remarks] };
   }
-  const report = new SeedsReport({ ...request.results, ...shrunkRunOf(options, request.seedsToShrink) });
+  const shrunk = shrunkRunOf(options, request.seedsToShrink);
+  const remarks = [...new Set([...(request.results.remarks ?? []), ...(shrunk.remarks ?? [])])];
+  const report = new SeedsReport({ ...request.results, ...shrunk, remarks });
   const diagrams = report.smallest && file.setup ? [spaceTime(report.smallest)] : [];
   // The generated replay code calls `run(seed)`. If the file exports no `run`, use its `setup` instead.
   const replay = file.runExport
     ? report.replay
     : report.replay.replace(/\.\.\.run\(\d+\)(.*), properties/, "...toSimulation(setup)$1");
-  return { kind: "reported", text: [report, ...diagrams].join("\n\n"), replay };
+  const seed = report.shrinking?.seed ?? request.seedsToShrink[0];
+  return { kind: "reported", text: [report, ...diagrams].join("\n\n"), replay, seed };
 }
 
 /** A report's fields about the smallest run of these failing seeds. */
 function shrunkRunOf(options: CheckSeedsOptions, seeds: readonly number[]): Partial<SeedResults> {
   if (seeds.length === 0) return { replay: "" };
-  const { smallest, shrinking, fewestFaults, replay } = checkSeeds({ ...options, seeds });
-  return { ...(smallest && shrinking && { smallest, shrinking }), ...(fewestFaults && { fewestFaults }), replay };
+  const { smallest, shrinking, fewestFaults, replay, remarks } = checkSeeds({ ...options, seeds });
+  if (smallest && shrinking) return { smallest, shrinking, replay };
+  // The last remark says why there is no counterexample.
+  return fewestFaults ? { fewestFaults, replay } : { replay, remarks: remarks.slice(-1) };
 }
 
 // Another thread polls this one to detect a handler that never returns.
-installPollHook((message) => parentPort!.postMessage({ kind: "failed", message } satisfies SeedsResponse, []));
+installPollHook((message) =>
+  parentPort!.postMessage({ kind: "failed", message, seed: currentSeed } satisfies SeedsResponse, []),
+);
 
 let filePromise: Promise<UserFile> | undefined;
 

@@ -24,7 +24,7 @@ import { reproduceFailure } from "./shrink/trial";
 import type { FailingSchedule } from "./shrink/trial";
 import { ShrunkFailure } from "./shrunk-failure";
 import type { KeptSchedule } from "./shrunk-failure";
-import { ScheduledRun, scheduleOf } from "./shrunk-run";
+import { ScheduledRun, scheduleOf, withoutContradictingTimes } from "./shrunk-run";
 import { eventCount } from "./size";
 import { explainStall } from "./stalls/explain";
 import { noProgress, shrinkStall, stallAfter } from "./stalls/shrink-stall";
@@ -98,7 +98,12 @@ function shrink(
     const { best, isMinimal } = reduction;
     const isUnchanged = storedSchedule !== undefined && best === failing;
     const schedule = isUnchanged ? truncateSchedule(storedSchedule, best.lines.length) : scheduleOf(participants, best);
-    const shrunkRun = new ScheduledRun(participants, schedule, originOf(participants), "states");
+    const shrunkRun = new ScheduledRun(
+      participants,
+      withoutContradictingTimes(schedule),
+      originOf(participants),
+      "states",
+    );
     const originalSize = run ? eventCount(run.trace) : failing.lines.length;
     const shrinking = {
       from: Math.max(originalSize, shrunkRun.size),

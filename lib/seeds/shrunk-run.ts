@@ -148,3 +148,14 @@ export function scheduleOf(participants: Participants, { start, lines }: Transcr
     moves: moves.map((move, index) => ({ ...move, atMs: Math.round(times[index + 1]! * 100) / 100 })),
   };
 }
+
+/**
+ * Shrinking gives the moves new times, but keeps what the nodes read from their clocks. Where the two differ, the run is
+ * shown in steps, because its times would contradict the protocol's decisions.
+ */
+export function withoutContradictingTimes(schedule: Schedule): Schedule {
+  const contradicts = (move: Move): boolean =>
+    "clockMs" in move && move.atMs !== undefined && Math.abs(move.clockMs! - move.atMs) > 0.01;
+  if (!schedule.moves.some(contradicts)) return schedule;
+  return { ...schedule, moves: schedule.moves.map(({ atMs: _atMs, ...move }) => move) };
+}

@@ -16,8 +16,9 @@ If a property is violated, a shortest run that violates it is listed and drawn.
 See docs/tutorial.md.
 
 --json prints {holds, complete, distinct, verdicts: [{property, kind, outcome,
-text}], counterexample, failure}, and remarks where there are any. A claim that
-could not be judged is "held", with isUndecided: true.
+text}], counterexample, failure}, and where there are any: remarks, and
+typeErrors: [{file, line, message}]. A claim that could not be judged is "held",
+with isUndecided: true.
 
 Exit codes: 0 every property holds · 1 one is violated or unknown · 2 wrong usage`;
 

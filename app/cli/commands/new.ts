@@ -8,11 +8,11 @@ import { contentsOfFolder } from "../../course/empty-folder";
 import { linkCommand, linkLibrary } from "../../course/library-symlink";
 import { installedCourse } from "../../course/folders";
 import { isSamePath } from "../../course/same-path";
-import { nodeTypesFolder } from "../../course/paths";
 import { replaceFile, type Fate } from "../../work/disk/safe-overwrite";
 import type { Context } from "../context";
 import { UsageError } from "../errors";
 import { alignColumns } from "../terminal";
+import { projectCompilerOptions } from "../user-file/compiler-options";
 
 const helpFooter = `
 The folder gets protocol.ts, an election that you can change or replace, a test
@@ -99,17 +99,7 @@ function configFiles(folder: string, isPnpm: boolean, context: Context): Readonl
     // Disable the course's install script, about which npm would warn. The course is built already.
     ...(isPnpm ? {} : { allowScripts: { [links[0]![1]]: false } }),
   };
-  const compilerOptions = {
-    strict: true,
-    target: "es2022",
-    lib: ["es2023"],
-    module: "esnext",
-    moduleResolution: "bundler",
-    noEmit: true,
-    skipLibCheck: true,
-    types: ["node"],
-    typeRoots: [relativePath(nodeTypesFolder())],
-  };
+  const compilerOptions = projectCompilerOptions(relativePath);
   return { "package.json": formatJson(manifest), "tsconfig.json": formatJson({ compilerOptions }) };
 }
 

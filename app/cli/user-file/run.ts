@@ -13,7 +13,7 @@ import {
   seedOptionsOf,
   messageWithLine,
 } from "./load";
-import { printTypeErrors } from "./type-errors";
+import { reportTypeErrors } from "./type-errors";
 import { watchMainThread } from "./watchdog";
 import type { RunFlags } from "../run/run";
 
@@ -90,14 +90,15 @@ const persistentNetworkHelp = `Or use network: "persistent" (and no drops or dup
 message may be late or lost, and sending it again adds no state.`;
 
 /** @returns the exit code */
-export async function exploreFile(file: string, { json, types }: ExploreFlags, context: Context): Promise<number> {
-  if (types !== false) await printTypeErrors(file, context);
+export async function exploreFile(file: string, flags: ExploreFlags, context: Context): Promise<number> {
+  const typeErrorsField = await reportTypeErrors(file, flags, context);
   watchMainThread(file, context);
   return withFileInErrors(file, async () => {
     const userFile = await withBundledFile(file, context, loadUserFile);
     const progress = process.stderr.isTTY ? {} : { onProgress: createProgressLogger(context) };
     const exploration = explore({ ...progress, ...exploreOptionsOf(userFile), onFailure: "report" });
-    if (json === true) context.out.line(JSON.stringify(toJsonReport(exploration, userFile.remarks), null, 2));
+    if (flags.json === true)
+      context.out.line(JSON.stringify({ ...toJsonReport(exploration, userFile.remarks), ...typeErrorsField }, null, 2));
     else {
       context.out.line(
         [addErrorLine(String(exploration), exploration.failure?.error), ...formatWarnings(userFile.remarks)].join("\n"),

@@ -1,30 +1,94 @@
-/** Prints the type errors of a user's file for `explore` and `seeds`. Only the compiler finds a misspelt field. */
-import { readFile } from "node:fs/promises";
-import { resolve } from "node:path";
-import { grading } from "distlab";
+/** The type errors of a user's file and its imports, for `explore` and `seeds`. Only the compiler finds a misspelt field. */
+import { existsSync } from "node:fs";
+import { dirname, join, relative, resolve } from "node:path";
+import type TypeScript from "typescript";
 import type { Context } from "../context";
+import { projectCompilerOptions } from "./compiler-options";
 
-const maxErrors = 10;
-/** The type check is made for answers, which have no imports and nothing of Node. This file may use both. */
-const answersOnlyPattern = /^Cannot find module |^An import path |\ban answer\b|on type 'ImportMeta'/;
-const moduleVariables = new Set(["require", "module", "__dirname", "__filename"]);
-
-function appliesToFile({ message }: { readonly message: string }): boolean {
-  const name = /^Cannot find name '(\w+)'/.exec(message)?.[1] ?? "";
-  return !answersOnlyPattern.test(message) && !(name in globalThis) && !moduleVariables.has(name);
+/** An error that `tsc` gives. `file` is relative to the working folder, and `line` counts from 1. */
+interface FileTypeError {
+  readonly file: string;
+  readonly line: number;
+  readonly message: string;
 }
 
-/** They go to standard error, and change no verdict. A file that is not TypeScript, or cannot be read, is skipped. */
-export async function printTypeErrors(file: string, { cwd, root, error }: Context): Promise<void> {
+type Compiler = typeof TypeScript;
+type Project = Pick<TypeScript.ParsedCommandLine, "options" | "fileNames">;
+
+/** The project of the nearest tsconfig.json that includes the file, or else one with the options of `distlab new`. */
+function projectOf(ts: Compiler, path: string): Project {
+  const host = { ...ts.sys, onUnRecoverableConfigFileDiagnostic: (): void => undefined };
+  const findIn = (configPath: string, depth = 0): Project | undefined => {
+    const config = ts.getParsedCommandLineOfConfigFile(configPath, {}, host);
+    if (config?.fileNames.some((name) => resolve(name) === path)) return config;
+    const references = depth === 0 ? (config?.projectReferences ?? []) : [];
+    return references.map((reference) => findIn(ts.resolveProjectReferencePath(reference), 1)).find(Boolean);
+  };
+  const configPath = ts.findConfigFile(dirname(path), ts.sys.fileExists);
+  const defaults = { ...projectCompilerOptions((folder) => folder), allowImportingTsExtensions: true };
+  return (
+    (configPath === undefined ? undefined : findIn(configPath)) ?? {
+      options: ts.convertCompilerOptionsFromJson(defaults, dirname(path)).options,
+      fileNames: [path],
+    }
+  );
+}
+
+/** Like the commands, the check takes the library from this course if the project does not have it. */
+function withLibrary(ts: Compiler, options: TypeScript.CompilerOptions, path: string, root: string) {
+  if (ts.resolveModuleName("distlab", path, options, ts.sys).resolvedModule) return options;
+  const declarations = (name: string): string[] => [join(root, "lib/dist", `${name}.d.ts`)];
+  const library = {
+    distlab: declarations("index"),
+    "distlab/core": declarations("core"),
+    "distlab/protocols": declarations("protocols/index"),
+  };
+  return { ...options, paths: { ...options.paths, ...library } };
+}
+
+/** The errors change no verdict. A file that is not TypeScript, or does not exist, has none. */
+async function typeErrorsOf(file: string, { cwd, root }: Context): Promise<readonly FileTypeError[]> {
   const path = resolve(cwd, file);
-  const text = /\.[cm]?ts$/.test(path) ? await readFile(path, "utf8").catch(() => undefined) : undefined;
-  if (text === undefined) return;
-  // The check declares only the names that a file imports. This line declares the rest, which its own modules may need.
-  const wholeLibrary = /\bfrom\s+["']\./.test(text) ? '\nimport "distlab";' : "";
-  const content = text.replaceAll(/(["'])distlab\/(?:core|protocols)\1/g, '"distlab"') + wholeLibrary;
-  const errors = (await grading.diagnose(root, path, content)).filter(appliesToFile);
-  if (errors.length === 0) return;
+  if (!/\.[cm]?ts$/.test(path) || !existsSync(path)) return [];
+  const { default: ts } = await import("typescript");
+  const project = projectOf(ts, path);
+  const options = withLibrary(ts, project.options, path, root);
+  const host = { ...ts.createCompilerHost(options), jsDocParsingMode: ts.JSDocParsingMode.ParseForTypeErrors };
+  const ofFile = ts.createProgram([path], options, host);
+  const ownNames = ofFile
+    .getSourceFiles()
+    .filter((source) => !source.isDeclarationFile && !ofFile.isSourceFileFromExternalLibrary(source))
+    .map(({ fileName }) => fileName);
+  const errorsIn = (program: TypeScript.Program): readonly TypeScript.Diagnostic[] =>
+    ownNames.flatMap((name) => program.getSemanticDiagnostics(program.getSourceFile(name)));
+  let errors = errorsIn(ofFile);
+  // Any other file of the project may declare a global name. Most checks find no error, and need not read them.
+  if (errors.length > 0 && project.fileNames.length > 1)
+    errors = errorsIn(ts.createProgram([path, ...project.fileNames], options, host, ofFile));
+  return errors.map(({ file: source, start = 0, messageText }) => ({
+    file: relative(cwd, source!.fileName),
+    line: source!.getLineAndCharacterOfPosition(start).line + 1,
+    message: ts.flattenDiagnosticMessageText(messageText, " ").replaceAll(/\s+/g, " "),
+  }));
+}
+
+const maxPrintedErrors = 10;
+
+/**
+ * Prints the errors on standard error, unless the report is JSON.
+ * @returns the field with which the JSON report lists them, if there are any
+ */
+export async function reportTypeErrors(
+  file: string,
+  { json, types }: { readonly json?: true; readonly types?: boolean },
+  context: Context,
+): Promise<{ readonly typeErrors?: readonly FileTypeError[] }> {
+  const typeErrors = types === false ? [] : await typeErrorsOf(file, context);
+  if (typeErrors.length === 0) return {};
+  if (json) return { typeErrors };
+  const { error } = context;
   error.line("TypeScript says (--no-types skips this check):");
-  for (const { line, message } of errors.slice(0, maxErrors)) error.line(`  ${file}:${line}: ${message}`);
-  if (errors.length > maxErrors) error.line(`  and ${errors.length - maxErrors} more`);
+  for (const one of typeErrors.slice(0, maxPrintedErrors)) error.line(`  ${one.file}:${one.line}: ${one.message}`);
+  if (typeErrors.length > maxPrintedErrors) error.line(`  and ${typeErrors.length - maxPrintedErrors} more`);
+  return {};
 }

@@ -1,9 +1,13 @@
 /** A pool of worker threads that check seeds, one chunk at a time. */
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
-import { CommandError } from "../errors";
 import type { SeedsResponse, SeedsRequest, SeedsWorkerData, FormattedReport, SeedResults } from "../seeds-thread";
 import { watchWorkers } from "./watchdog";
+
+/** Makes the error for a thread's failure. `seed` is the one that it was simulating, if any. */
+type ErrorOf = (message: string, seed?: number) => Error;
+
+const terminateAgainMs = 100;
 
 /** A worker thread that handles one request at a time. */
 class SeedsWorker {
@@ -13,15 +17,13 @@ class SeedsWorker {
     readonly reject: (error: Error) => void;
   } = { resolve: () => undefined, reject: () => undefined };
 
-  constructor(workerScript: string, task: SeedsWorkerData, file: string) {
+  constructor(workerScript: string, task: SeedsWorkerData, errorOf: ErrorOf) {
     this.worker = new Worker(workerScript, { workerData: task });
     this.worker.on("message", (response: SeedsResponse) => {
-      if (response.kind === "failed") this.pendingRequest.reject(new CommandError(`${file}: ${response.message}`));
+      if (response.kind === "failed") this.pendingRequest.reject(errorOf(response.message, response.seed));
       else this.pendingRequest.resolve(response);
     });
-    this.worker.on("error", (error: Error) =>
-      this.pendingRequest.reject(new CommandError(`${file}: ${error.message}`)),
-    );
+    this.worker.on("error", (error: Error) => this.pendingRequest.reject(errorOf(error.message)));
     this.worker.on("exit", () => this.pendingRequest.resolve(undefined));
   }
 
@@ -34,7 +36,10 @@ class SeedsWorker {
   }
 
   async end(): Promise<void> {
+    // A request that arrives during the watchdog's poll ends only that poll, and an endless handler goes on.
+    const repeating = setInterval(() => void this.worker.terminate(), terminateAgainMs);
     await this.worker.terminate();
+    clearInterval(repeating);
   }
 }
 
@@ -43,10 +48,10 @@ export class WorkerPool {
   private ended = false;
   private readonly stopWatchdog = watchWorkers();
 
-  /** @param root the course's folder @param file the name of the user's file, for error messages */
-  constructor(root: string, task: SeedsWorkerData, threadCount: number, file: string) {
+  /** @param root the course's folder */
+  constructor(root: string, task: SeedsWorkerData, threadCount: number, errorOf: ErrorOf) {
     const workerScript = join(root, "app/dist/cli/seeds-thread.js");
-    this.threads = Array.from({ length: threadCount }, () => new SeedsWorker(workerScript, task, file));
+    this.threads = Array.from({ length: threadCount }, () => new SeedsWorker(workerScript, task, errorOf));
   }
 
   /** Checks all chunks, and calls `onResults` with each result. Stops early after `end`. */

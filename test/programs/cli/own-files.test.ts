@@ -67,7 +67,38 @@ describe("a handler that never returns is named, with its line", () => {
     expect(status).toBe(1);
     expect(text).toContain(`clock: onTimer(tick) on node A has not returned after 10 s (line 4 of ${file})`);
     expect(text).not.toContain("debugger");
+    if (command !== "run") expect(text).toContain(`npx distlab seeds ${file} --from 1 --seeds 1`);
   });
+});
+
+const lease = `import { always } from "distlab/core";
+const client = {
+  name: "client",
+  start: (_self, _saved, out) => (out.setTimer("ask", [0, 500]), { holds: false }),
+  onTimer: (state, timer, out) => void (timer === "ask" ? out.send("server", "ask") : (state.holds = false)),
+  onMessage: (state, _message, _from, out) => void ((state.holds = true), out.setTimer("end", [300, 300])),
+};
+const server = {
+  name: "server",
+  start: () => ({ until: 0 }),
+  onMessage(state, _message, from, out) {
+    if (out.localTime < state.until) return;
+    state.until = out.localTime + 100;
+    out.send(from, "grant");
+  },
+};
+const properties = [always("one holder", (world) => !(world.state("A")?.holds && world.state("B")?.holds))];
+export default { protocol: { A: client, B: client, server }, properties };`;
+
+test.each(["", " --adversary"])("seeds%s prints a command that repeats its failure", async (flag) => {
+  write({ "lease.ts": lease });
+  const first = await type(`seeds lease.ts --no-types --seeds 20 --jobs 1${flag}`);
+  const [, command, seed] = /^This seed again: npx distlab (.* --from (\d+) .*)$/m.exec(first.text)!;
+  const again = await type(`${command} --no-types`);
+  const shrinking = new RegExp(`seed ${seed}: \\d+ events`).exec(first.text)![0];
+  expect([again.status, again.text]).toEqual([1, expect.stringContaining(shrinking)]);
+  // Shrinking has moved the events, and the server has read its clock.
+  expect(first.text).toMatch(/^ *step +A +B +server/m);
 });
 
 test("a long search writes a line now and then where there is no terminal, and the advice once", () => {

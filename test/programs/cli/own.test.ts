@@ -148,9 +148,23 @@ test.each([
   ["seeds --seeds 8 --jobs 1", { passed: 8, isUndecided: true, undecided: [{ property: "a term rises" }] }],
 ])("%s names a misspelt field and nothing of Node, and marks the claim as undecided", (command, report) => {
   const { status, stdout, stderr } = typeWith(misspelt, `${command} --json`);
-  expect(stderr).toMatch(/^TypeScript says.*\n {2}mine\.ts:11: Property 'trem' does not exist on type 'State'.*\n$/);
-  expect(JSON.parse(stdout)).toMatchObject(report);
-  expect(status).toBe(0);
+  const typeErrors = [{ file: "mine.ts", line: 11, message: expect.stringContaining("'trem' does not exist") }];
+  expect(JSON.parse(stdout)).toMatchObject({ ...report, typeErrors });
+  expect([status, stderr]).toEqual([0, ""]);
+});
+
+test("explore gives the errors of the project's tsc, also in an imported file, and no others", () => {
+  const files = {
+    "imported.ts": misspelt,
+    "globals.ts": "declare const extraDrops: number | undefined;",
+    "importer.ts": `import setup from "./imported";
+const names = (process.env.NAMES ?? "").split(",").map((name) => name.trim());
+const bounds: { drops?: number } = { drops: names.length > 1 ? extraDrops : undefined };
+export default { ...setup, faults: bounds };`,
+  };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(project, name), text);
+  onTestFinished(() => Object.keys(files).forEach((name) => rmSync(join(project, name))));
+  expect(type("explore importer.ts").stderr).toMatch(/^TypeScript says.*\n {2}imported\.ts:11: Property 'trem'.*\n$/);
 });
 
 test("nothing is overwritten, and no option is without effect", () => {

@@ -11,7 +11,7 @@ import { exerciseFactsIn, labFactsIn, labOffersIn } from "./exercise-metadata";
 import { readChapterHeader } from "./chapter-headers";
 import type { ExerciseFacts, LabFacts, LabOffer, ProblemRound, TaskIds } from "./api-types";
 import { problemRoundsIn } from "./problem-rounds";
-import { copiesFolder } from "./folders";
+import { copiesFolder, isInstalled } from "./folders";
 import { searchEntriesIn } from "./search-index";
 import type { NotebookSearchEntry } from "./search-index";
 import { parseNotebook } from "../notebook/nbformat";
@@ -247,9 +247,14 @@ export class CourseReader {
     }));
   }
 
-  /** A packed grader has no notebooks at all, and a handout leaves out a chapter together with its exercises. */
+  /**
+   * A packed grader has no notebooks at all, and a teacher holds a chapter back together with its exercises. A package
+   * has these only as stubs in test/.
+   */
   private missingChapters(present: readonly string[]): readonly string[] {
-    const hasExercises = (id: string): boolean => existsSync(join(this.roots.course, "test/exercises", id));
+    const { course } = this.roots;
+    const folders = isInstalled(course) ? ["test/exercises"] : ["test/exercises", "exercises"];
+    const hasExercises = (id: string): boolean => folders.every((folder) => existsSync(join(course, folder, id)));
     return present.length === 0 ? [] : [...releasedChapters].filter((id) => !present.includes(id) && hasExercises(id));
   }
 

@@ -52,7 +52,7 @@ async function reset(args: readonly string[], all: boolean, context: Context): P
   if (args.length === 0 && !all) throw new UsageError("name an exercise or a chapter to reset, or use --all");
   const paths = args.filter((arg) => arg.endsWith(".ipynb"));
   const names = args.filter((arg) => !paths.includes(arg));
-  const ids = names.length > 0 || paths.length === 0 ? await resolveExerciseIds(context, names, all, true) : [];
+  const ids = names.length > 0 || all ? await resolveExerciseIds(context, names, all, true) : [];
   let exitCode: number = exitCodes.done;
   for (const path of paths) if (!(await resetNotebookAt(context, path))) exitCode = exitCodes.failed;
   for (const chapter of new Set(ids.map((id) => id.split("/")[0] ?? "")))

@@ -5,7 +5,7 @@ import { isChapter } from "./chapter-file";
 import { ChapterCopies } from "./chapter-copies";
 import { withPathLock, backUpContent, readIfPresent, toUnixLineEndings } from "./files";
 import { originalsFolder, readManifest } from "./handout-files";
-import { replaceFile, versionOf } from "./safe-overwrite";
+import { replaceFile, versionOf, type Fate } from "./safe-overwrite";
 import { findSource, knownVersionOf, readSource } from "./update/source";
 import { Checkout } from "../../course/git";
 import { isInstalled, type CourseFolders } from "../../course/folders";
@@ -103,13 +103,28 @@ export interface ChapterReset {
   readonly isUnmerged: boolean;
 }
 
-/** The source's version of a file, as last fetched: null if it has none, undefined if no source is known. */
-async function sourceFile(git: Checkout, path: string): Promise<Buffer | null | undefined> {
+/** A file in the course's source, as last fetched. */
+type SourceFile = { readonly kind: "unknown" | "removed" } | { readonly kind: "present"; readonly content: Buffer };
+
+async function sourceFile(git: Checkout, path: string): Promise<SourceFile> {
   const updatesFrom = (await readManifest(git.folder).catch(() => null))?.updatesFrom;
   const source = await findSource(git, { updatesFrom }).catch(() => null);
   const version = source === null ? null : await knownVersionOf(git, source);
-  return version === null ? undefined : git.fileAt(version, path);
+  if (version === null) return { kind: "unknown" };
+  const content = await git.fileAt(version, path);
+  return content === null ? { kind: "removed" } : { kind: "present", content };
 }
+
+/** Whether an original that comes from a commit is known to differ from the source's version. */
+async function differsFrom(source: SourceFile, original: Buffer, course: string, path: string): Promise<boolean> {
+  if (source.kind === "present") return !hasSameText(source.content, original);
+  // If a handout lists the file, its version was looked for first, and was not found.
+  return (await readManifest(course).catch(() => null))?.files[path] !== undefined;
+}
+
+/** What `replaceFile` has found: it replaces without a backup only a missing file, and keeps one that is in the way. */
+const fileStateAfter = (fate: Fate): ChapterReset["file"] =>
+  fate === "replaced" ? "recreated" : fate === "kept" ? "blocked" : "present";
 
 /** Removes the learner's copy of a notebook that has no original. @returns its backup; null if there is no copy */
 export async function removeCopy(folders: CourseFolders, name: string): Promise<string | null> {
@@ -142,9 +157,9 @@ export async function resetChapter(
   const path = `notebooks/${name}`;
   const git = new Checkout(folders.course);
   const isCommit = typeof origin === "object";
-  const theirs = isCommit ? await sourceFile(git, path) : undefined;
+  const source: SourceFile = isCommit ? await sourceFile(git, path) : { kind: "unknown" };
   // A commit that removes a chapter from the source is the teacher's.
-  if (theirs === null && (await git.fileAt("HEAD", path)) === null) return null;
+  if (source.kind === "removed" && (await git.fileAt("HEAD", path)) === null) return null;
   const copies = new ChapterCopies(folders);
   const backupPaths = new Set<string>();
   const restore = (target: string, successor: Buffer | null) =>
@@ -163,13 +178,11 @@ export async function resetChapter(
     });
   }
   const fate = only === "copy" ? "same" : await restore(copies.chapterPath(name), content);
-  // The handout's version is not the original only if it was not found.
-  const isHandout = (await readManifest(folders.course).catch(() => null))?.files[path] !== undefined;
   return {
     origin,
     backupPaths: [...backupPaths],
-    file: fate === "replaced" ? "recreated" : fate === "kept" ? "blocked" : "present",
-    differsFromSource: isCommit && (theirs ? !hasSameText(theirs, content) : isHandout),
+    file: fileStateAfter(fate),
+    differsFromSource: isCommit && (await differsFrom(source, content, folders.course, path)),
     isUnmerged: only !== "copy" && Boolean(await git.tryRun("ls-files", "--unmerged", "--", path)),
   };
 }

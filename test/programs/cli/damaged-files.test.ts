@@ -26,6 +26,7 @@ function course() {
   write(path, original);
   write("notebooks/mine.ipynb", '{ "cells": [], "nbformat": 4 }');
   cpSync(join(repository, "test/exercises", chapter), join(root, "test/exercises", chapter), { recursive: true });
+  mkdirSync(join(root, "exercises", chapter));
   symlinkSync(join(repository, "node_modules"), join(root, "node_modules"), "junction");
   const git = (...args: string[]): string =>
     execFileSync("git", ["-c", "user.name=a", "-c", "user.email=a@localhost", ...args], {
@@ -67,6 +68,9 @@ describe("a file that cannot be read", () => {
   test("several missing chapters share one warning", async () => {
     const { root, type } = course();
     for (const id of ["02-eight-fallacies", "03-building-blocks"]) mkdirSync(join(root, "test/exercises", id));
+    // Without their exercises, the teacher holds them back.
+    expect((await type("list")).error).toBe("");
+    for (const id of ["02-eight-fallacies", "03-building-blocks"]) mkdirSync(join(root, "exercises", id));
     const { error } = await type("list");
     expect(countOf(error, "is missing")).toBe(1);
     expect(error).toMatch(/02-eight-fallacies.ipynb is missing, like chapter 03,/);
@@ -127,6 +131,17 @@ test("list says what is left of a chapter that has all its points", async () => 
   expect((await type("list")).out).toMatch(/ (\d+) of \1 points +\d+% done, \d+ predictions left$/m);
 });
 
+test("an answer to a retired prediction still counts", async () => {
+  const { root, type } = commandLine({ course: repository });
+  const id = "09-sharding/ranges-of-time";
+  const answer = { id, answer: "All of them", confidence: 0.9, at: "2027-01-03T16:34:29.107Z" };
+  mkdirSync(join(root, ".distlab"));
+  writeFileSync(join(root, ".distlab/predictions.json"), JSON.stringify({ [id]: answer }));
+  expect((await type("predictions")).out).toMatch(
+    /✓ .*no longer asks this.*You said: All of them.*1 of 1 answer was right/s,
+  );
+});
+
 describe("reset of a chapter", () => {
   test.each([
     ["in conflict", conflicted, false],
@@ -177,6 +192,19 @@ describe("reset of a chapter", () => {
     write(path, edited);
     expect([(await type("reset", `../old-folder/${path}`)).exitCode, read(path)]).toEqual([2, edited]);
     expect([(await type("reset", join(root, path))).exitCode, read(path)]).toEqual([0, original]);
+  });
+
+  test("refuses a mistyped chapter", async () => {
+    const { exitCode, error } = await course().type("reset", "notebooks/01-why-distribut.ipynb");
+    expect([exitCode, error]).toEqual([2, expect.stringContaining("is not a chapter of the course")]);
+  });
+
+  test("refuses a learner's file that has the path of a chapter", async () => {
+    const { root, type } = commandLine({ course: course().root });
+    writeFileSync(join(root, path), edited);
+    const { exitCode, error } = await type("reset", path);
+    expect([exitCode, readFileSync(join(root, path), "utf8")]).toEqual([2, edited]);
+    expect(error).toContain("so it is left as it is");
   });
 
   test("takes a handout's version from where an update has left it", async () => {

@@ -12,6 +12,7 @@ import type { ExerciseResult, SandboxLevel, SubmissionResult } from "../../lib/g
 import { bestReading, exerciseResult, upToStage } from "../../lib/grade/score";
 import { digest, writeAtomically } from "../work/disk/files";
 import { makeJudges } from "./bundle-judge";
+import { changedScores } from "./reports/changed-scores";
 import type { Judge } from "./bundle-judge";
 import { judgeAnswer, judgeAnswers } from "./judge";
 import type { AnswerFile, JudgeJob, JudgeSettings, Verdict } from "./judge";
@@ -280,17 +281,6 @@ async function gradeOrResume(submission: Submission, context: BatchContext): Pro
   if (stored !== null) context.scoreChanges.set(submission.learner, changedScores(stored.result, result));
   await writeAtomically(path, `${JSON.stringify({ version, seedOffset, result, judging: judgingRemarks }, null, 2)}\n`);
   return result;
-}
-
-/** A remark for each exercise whose score differs from the stored one. Answers without a score are left out. */
-function changedScores(before: SubmissionResult, after: SubmissionResult): readonly string[] {
-  return after.exercises.flatMap(({ id, score, maxScore, unjudged }) => {
-    const old = before.exercises.find((exercise) => exercise.id === id);
-    if (old === undefined || old.unjudged || unjudged || (old.score === score && old.maxScore === maxScore)) return [];
-    return [
-      `${after.learner}: the score of ${id} has changed from ${old.score} of ${old.maxScore} to ${score} of ${maxScore}`,
-    ];
-  });
 }
 
 /** Marks missing and unchanged answers, and adds the submission time. Results stored by earlier versions lack these. */

@@ -122,7 +122,9 @@ async function gradeAndWriteReports(
   const { layoutHintsOf } = await import("../../grade/roster/layout-hints");
   const { writeForUpload } = await import("../../grade/roster/upload-files");
   const { writeReports, writeScores } = await import("../../grade/reports/write");
+  const { changesSince, readLastResults } = await import("../../grade/reports/changed-scores");
   const out = resolve(context.cwd, flags.out);
+  const lastResults = flags.resume === true ? await readLastResults(out) : [];
   const exercises = flags.exercise && (await resolveGradedIds(context, flags.exercise));
   if (exercises === undefined) await warnOfUnreadableHeaders(context, grading.exerciseIds(context.root));
   const { roster, corrections } = teacherInputs;
@@ -154,7 +156,12 @@ async function gradeAndWriteReports(
     const unassignedNames = unclearItemsOf(markedBatch);
     const batch = {
       ...markedBatch,
-      remarks: [...unassignedRemarks(correctionsFile, unassignedNames.length), ...markRemarks, ...markedBatch.remarks],
+      remarks: [
+        ...unassignedRemarks(correctionsFile, unassignedNames.length),
+        ...markRemarks,
+        ...changesSince(lastResults, markedBatch),
+        ...markedBatch.remarks,
+      ],
     };
     await writeReports(out, batch, context.environment, new Date(), { separator, assistants: flags.assistants ?? [] });
     await appendUnclearItems(join(out, correctionsFile), unassignedNames, separator);

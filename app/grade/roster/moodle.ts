@@ -38,7 +38,8 @@ export function findWorksheetColumns(
   // Canvas may also have two columns of one name, but its first column has names, not numbered identifiers.
   const identifiers = rows.slice(header + 1).flatMap(([first = ""]) => (first.trim() === "" ? [] : [first.trim()]));
   if (!identifiers.every((text) => /^\D*\d+$/.test(text))) return undefined;
-  const prefixes = headerRow.map((cell) => /^(.+?)\s*\(.+\)$/.exec(cell.trim())?.[1]);
+  // Chinese and Japanese headings have full-width brackets.
+  const prefixes = headerRow.map((cell) => /^(.+?)\s*\(.+\)$/.exec(cell.normalize("NFKC").trim())?.[1]);
   const gradeModifiedIndex = prefixes.findLastIndex(
     (prefix, index) => prefix !== undefined && prefixes.indexOf(prefix) < index,
   );

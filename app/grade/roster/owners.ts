@@ -1,5 +1,5 @@
 /** The rules for a submission's owners, a learner or a group, in the order in which whole-name.ts tries them. */
-import { createIdFinder } from "./ids-in-names";
+import { createIdFinder, isDistinctive } from "./ids-in-names";
 import { NameFits } from "./name-fits";
 import { createPersonFinder, wordsOf } from "./people";
 import type { Person } from "./people";
@@ -11,7 +11,7 @@ export interface Owners {
    * - `known`: the name identifies them.
    * - `corrected`: the teacher assigned them in corrections.csv.
    * - `guessed`: only a part of the name matches, but it matches nobody else.
-   * - `by id`: no other rule identifies them, but their login or id is a part of the name.
+   * - `by id`: no other rule identifies them, but their login or id is a part of the name, or it ends with their group's.
    * - `unclear`: any one of them could be the owner.
    * - `unknown`: the name matches nobody.
    * - `nobody`: the teacher has excluded the submission.
@@ -133,6 +133,16 @@ export function createOwnerFinder(
     return matches.every((person) => team.includes(person)) ? { ...how, people: team } : unclearOwners(matches);
   };
   const findByIds = createIdFinder(people, names);
+  /** The group in a repository's name, `ASSIGNMENT-GROUP`. The other submissions must show what the assignment is called. */
+  const findGroupAtEnd = (name: string): readonly Person[] | undefined => {
+    for (const { index } of name.matchAll(/[\s_-]/g)) {
+      const group = normaliseName(name.slice(index));
+      const assignment = name.slice(0, index + 1);
+      const isShared = names.length <= 1 || names.some((other) => other !== name && other.startsWith(assignment));
+      if (teams.has(group) && isDistinctive(group) && isShared) return teams.get(group);
+    }
+    return undefined;
+  };
   return (submissionName) => {
     const owners = findByName(submissionName);
     if (owners.kind !== "unknown" && owners.kind !== "unclear") return owners;
@@ -140,6 +150,8 @@ export function createOwnerFinder(
       (person) => owners.kind === "unknown" || owners.people.includes(person),
     );
     if (matches.length > 0) return asOneTeam(matches, { kind: "by id" });
+    const group = owners.kind === "unknown" ? findGroupAtEnd(submissionName) : undefined;
+    if (group) return { kind: "by id", people: group, isGroupName: true };
     const looseMatches = owners.kind === "unknown" ? fits.loose(submissionName) : [];
     return looseMatches.length > 0 ? asOneTeam(looseMatches, { kind: "guessed", doubt: "loose" }) : owners;
   };

@@ -1,7 +1,7 @@
 /** Reads a roster (class list) from the CSV export of a learning platform or a registrar, and looks up people in it. */
 import { findWorksheetColumns } from "./moodle";
 import type { WorksheetColumns } from "./moodle";
-import { maxHeaderSearchRows, normaliseName, readTable, unusedPartsOf } from "./table";
+import { maxHeaderSearchRows, normaliseName, readTable, unusedPartsOf, withoutTotals } from "./table";
 import type { Columns, Table } from "./table";
 import { parseDateTime } from "./times";
 
@@ -66,7 +66,7 @@ const columns: Columns<RosterColumn> = {
 export function readRoster(bytes: Buffer): Roster {
   // .xlsx and .ods files are zip archives.
   if (bytes.subarray(0, 2).toString() === "PK") throw new Error(`it is not a CSV file. ${formatAdvice}`);
-  const table = readTable(bytes, columns, ["name", "id", "email", "group"]);
+  const table = withoutTotals(readTable(bytes, columns, ["name", "id", "email", "group"]));
   const worksheets = table.cells
     .slice(0, maxHeaderSearchRows)
     .map((_, index) => findWorksheetColumns(table.cells, index));

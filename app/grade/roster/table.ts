@@ -172,3 +172,20 @@ export const normaliseName = (text: string): string =>
     .normalize("NFKD")
     .toLowerCase()
     .replaceAll(/[^\p{L}\p{N}]/gu, "");
+
+const totalsPattern =
+  /^(?:(?:grand|class)?(?:totals?|average)|sum|mean|summe|gesamt|durchschnitt|mittelwert|somme|moyenne|suma|promedio|合计|总计|合計|平均)$/;
+
+/** Whether a row is a spreadsheet's row of totals: it begins with such a word, and has nothing else but numbers. */
+function isTotalsRow(row: readonly string[]): boolean {
+  const [label = "", ...others] = row.filter((cell) => cell.trim() !== "");
+  return totalsPattern.test(normaliseName(label)) && others.every((cell) => !/\p{L}/u.test(cell));
+}
+
+/** The table without a last row of totals. */
+export function withoutTotals<Column extends string>(table: Table<Column>): Table<Column> {
+  const index = table.cells.findLastIndex((row) => row.some((cell) => cell.trim() !== ""));
+  if (index <= Math.max(0, table.headerIndex) || !isTotalsRow(table.cells[index]!)) return table;
+  const rows = table.rows.filter(({ line }) => line !== index + table.firstLine);
+  return { ...table, cells: table.cells.slice(0, index), rows };
+}

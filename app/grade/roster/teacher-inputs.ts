@@ -1,5 +1,5 @@
 /** Applies the teacher's inputs to a class's grading results: the roster, the deadline and manual marks. */
-import type { SubmissionResult } from "../../../lib/grade/result";
+import type { ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
 import type { Batch } from "../batch";
 import { abbreviateList } from "../submissions/answers";
 import type { Mark } from "./manual-marks";
@@ -31,7 +31,8 @@ export interface Extension {
   readonly deadline: number;
 }
 
-export function applyTeacherInputs(batch: Batch, inputs: TeacherInputs): MatchedBatch {
+export function applyTeacherInputs(graded: Batch, inputs: TeacherInputs): MatchedBatch {
+  const { batch, handInOf } = withHandInsOfAnswers(graded);
   const { roster, corrections } = inputs;
   const people = roster?.people ?? corrections?.people ?? [];
   const ids = batch.results.flatMap(({ exercises }) => exercises.map(({ id }) => id));
@@ -53,7 +54,7 @@ export function applyTeacherInputs(batch: Batch, inputs: TeacherInputs): Matched
   const results = matchedBatch.results.map((result) => {
     const { points = 0, comment = "" } = markOf.get(result) ?? {};
     return {
-      ...withLateness(result, inputs.deadline, extensions.entryOf.get(result)),
+      ...withLateness(result, inputs.deadline, extensions.entryOf.get(result), handInOf),
       ...(points === 0 && comment === "" ? {} : { byHand: { points, comment } }),
     };
   });
@@ -65,6 +66,7 @@ export function applyTeacherInputs(batch: Batch, inputs: TeacherInputs): Matched
     ...extensions.unused.map(
       ({ learner }) => `--extension was not used for ${learner}. Name each learner once, as in scores.csv`,
     ),
+    ...remarksOnPartialExtensions(matchedBatch, extensions.entryOf),
     ...(roster?.table.isEncodingGuessed === true
       ? ["The class list is not UTF-8. If letters in its names are wrong, save it as CSV UTF-8"]
       : []),
@@ -91,6 +93,42 @@ export function applyTeacherInputs(batch: Batch, inputs: TeacherInputs): Matched
   remarks.push(...remarksOnTotals(results), ...matchedBatch.remarks);
   remarks.push(...(corrections?.remarks() ?? []), ...(roster?.remarks ?? []));
   return { ...matchedBatch, results, remarks };
+}
+
+/** When something was handed in, and whether the platform has marked it as late. */
+type HandIn = Pick<SubmissionResult, "handedIn" | "late">;
+
+/** Notes each answer's own hand-in, which is lost when a learner's attempts are merged. */
+function withHandInsOfAnswers(batch: Batch): { batch: Batch; handInOf: ReadonlyMap<ExerciseResult, HandIn> } {
+  const handInOf = new Map<ExerciseResult, HandIn>();
+  const results = batch.results.map((result) => {
+    const files = batch.answers.get(result.learner) ?? [];
+    const isDatedByFiles = files.some(({ modified }) => modified === result.handedIn);
+    const exercises = result.exercises.map((shared) => {
+      // Equal answers may share one result.
+      const exercise = { ...shared };
+      const modified = isDatedByFiles ? files.find(({ id }) => id === exercise.id)?.modified : undefined;
+      handInOf.set(exercise, { ...result, ...(modified && { handedIn: modified }) });
+      return exercise;
+    });
+    return { ...result, exercises };
+  });
+  return { batch: { ...batch, results }, handInOf };
+}
+
+function remarksOnPartialExtensions(
+  { results, groupWork }: MatchedBatch,
+  extensionOf: ReadonlyMap<SubmissionResult, Extension>,
+): readonly string[] {
+  const namesOf = (members: readonly SubmissionResult[]): string =>
+    members.map(({ name, learner }) => name || learner).join(", ");
+  return [...new Set(groupWork.values())].flatMap((work) => {
+    const members = results.filter(({ learner }) => groupWork.get(learner) === work);
+    const extended = members.filter((member) => extensionOf.has(member));
+    const others = members.filter((member) => !extensionOf.has(member));
+    if (extended.length === 0 || others.length === 0) return [];
+    return `--extension applies to ${namesOf(extended)}, but not to ${namesOf(others)}, who also handed in ${work}. For the whole group, name ${work}`;
+  });
 }
 
 function remarksOnTotals(results: readonly SubmissionResult[]): readonly string[] {
@@ -151,30 +189,40 @@ function matchEntries<Entry extends { readonly learner: string }>(
   return { entryOf, unused };
 }
 
-function withLateness(result: SubmissionResult, deadline?: number, extension?: Extension): SubmissionResult {
-  const { late: _late, ...withoutLateFlag } = result;
-  // The platform's late flag refers to the class's deadline. An extension drops it, if the submission time is known.
-  const late = formatLateness(
-    extension && result.handedIn !== undefined ? withoutLateFlag : result,
-    extension?.deadline ?? deadline,
-  );
-  const remarks = extension && [
-    ...(result.remarks ?? []),
-    `The deadline was extended to ${formatZonedTime(extension.deadline)}`,
+function withLateness(
+  result: SubmissionResult,
+  deadline: number | undefined,
+  extension: Extension | undefined,
+  handInOf: ReadonlyMap<ExerciseResult, HandIn>,
+): SubmissionResult {
+  // The platform's late flag refers to the class's deadline. It overrides an early time, which may be only the
+  // last edit. An extension drops it, if the submission time is known.
+  const latenessOf = ({ handedIn, late }: HandIn): string | undefined =>
+    formatLateness(handedIn, extension?.deadline ?? deadline) ??
+    (extension && handedIn !== undefined ? undefined : late);
+  const late = latenessOf(result);
+  const answered = result.exercises.filter(({ missing }) => !missing);
+  const lateAnswers = answered.filter((exercise) => latenessOf(handInOf.get(exercise) ?? result) !== undefined);
+  const isPartlyLate = late !== undefined && lateAnswers.length > 0 && lateAnswers.length < answered.length;
+  const added = [
+    ...(extension ? [`The deadline was extended to ${formatZonedTime(extension.deadline)}`] : []),
+    ...(isPartlyLate ? [`Only this was late: ${lateAnswers.map(({ title }) => title).join("; ")}`] : []),
   ];
-  return { ...withoutLateFlag, ...(remarks && { remarks }), ...(late === undefined ? {} : { late }) };
+  const { late: _late, ...withoutLateFlag } = result;
+  return {
+    ...withoutLateFlag,
+    ...(added.length > 0 && { remarks: [...(result.remarks ?? []), ...added] }),
+    ...(late === undefined ? {} : { late }),
+  };
 }
 
 const minuteMs = 60_000;
 const dayMs = 86_400_000;
 
-/** How late a submission is. The platform's late flag overrides an early time, which may be only the last edit. */
-function formatLateness(
-  { handedIn, late: lateFlag }: SubmissionResult,
-  deadline: number | undefined,
-): string | undefined {
+/** How long after the deadline a time is; undefined if it is not later, or either is unknown. */
+function formatLateness(handedIn: number | undefined, deadline: number | undefined): string | undefined {
   const lateMs = deadline === undefined || handedIn === undefined ? 0 : handedIn - deadline;
-  if (lateMs <= 0) return lateFlag;
+  if (lateMs <= 0) return undefined;
   if (lateMs >= 2 * dayMs) return `${Math.round(lateMs / dayMs)} days`;
   const minutes = Math.ceil(lateMs / minuteMs);
   const hours = Math.floor(minutes / 60);

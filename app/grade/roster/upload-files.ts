@@ -90,31 +90,38 @@ async function writeGradebook(
   results: readonly SubmissionResult[],
   upload: UploadOptions,
 ): Promise<readonly string[]> {
-  if (upload.roster === undefined) return await renameStaleGradebook(outputFolder, "Without --roster");
+  if (upload.roster === undefined) {
+    const backupNote = await renameStaleGradebook(outputFolder);
+    return backupNote === "" ? [] : [`Without --roster no ${gradebookFile} was written${backupNote}`];
+  }
   const byLine = new Map(
     results.flatMap((result) => (result.rosterLine === undefined ? [] : [[result.rosterLine, result]])),
   );
   const gradebook = gradebookOf(upload.roster, byLine, upload.assignment);
   if (gradebook === undefined) {
-    const reason = "--roster is not a gradebook from Canvas or Moodle, so";
-    const backupNotes = await renameStaleGradebook(outputFolder, reason);
-    const isAssignmentIgnored = backupNotes.length === 0 && upload.assignment !== undefined;
-    return isAssignmentIgnored ? [`${reason} --assignment has no effect`] : backupNotes;
+    const reason =
+      "--roster has neither the columns of Canvas's gradebook (Student, ID, Section) nor those of Moodle's grading " +
+      "worksheet (a numbered identifier in each row, two columns for Last modified), so";
+    const assignmentNote = upload.assignment === undefined ? "" : ", and --assignment has no effect";
+    return [`${reason} no ${gradebookFile} was written${assignmentNote}${await renameStaleGradebook(outputFolder)}`];
   }
   await writeAtomically(join(outputFolder, gradebookFile), gradebook.text);
-  return [`${gradebookFile} is for ${gradebook.platform}: ${gradebook.remark}`];
+  return [
+    `${gradebookFile} is for ${gradebook.platform}: ${gradebook.remark}`,
+    ...gradebook.earlierGrades.map((text) => `${gradebookFile} ${text}`),
+  ];
 }
 
-/** Renames an earlier run's gradebook, so that it is not uploaded by mistake. */
-async function renameStaleGradebook(outputFolder: string, reason: string): Promise<readonly string[]> {
+/** Renames an earlier run's gradebook, so that it is not uploaded by mistake. @returns a sentence on that, if any */
+async function renameStaleGradebook(outputFolder: string): Promise<string> {
   const backupName = "gradebook-earlier.csv";
   try {
     await rename(join(outputFolder, gradebookFile), join(outputFolder, backupName));
   } catch (error) {
-    if (errorCode(error) === "ENOENT") return [];
+    if (errorCode(error) === "ENOENT") return "";
     throw error;
   }
-  return [`${reason} no ${gradebookFile} was written. The earlier one is now called ${backupName}`];
+  return `. The earlier one is now called ${backupName}`;
 }
 
 /** The file names in a platform's download. The platform matches feedback by these names. */

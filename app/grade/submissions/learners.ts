@@ -183,22 +183,49 @@ export async function learnersIn(
   const hasDownload = split.learners.some(({ handedIn }) => handedIn !== undefined);
   if (hints.evidenceOf === undefined || isWholeClass || hasDownload) return split;
 
-  const entries = split.learners.flatMap((learner) => learner.namedEntries ?? learner.name);
-  const withWarning = { ...split, splits: [{ name, entries }, ...(split.splits ?? [])] };
   const hasOwnWork = hasTopLevelWork(children, hints.ids);
   const hasClassEntries = guess !== "learner" && isClass(children, hints, "nested");
   const isClassLayout = hasClassEntries && guessLayout(name) === "nested";
   const evidence = await hints.evidenceOf(split.learners, { hasOwnWork, isClassLayout });
-  // One archive among the submissions may be a team's, even if it wraps its work in `submissions/`.
-  const isTeachers = place === "named" || (isClassName(name) && (guess !== "learner" || place === "wrapper"));
-  if (isTeachers) return evidence === "same exercise" || evidence === "none" ? split : withWarning;
-  if (evidence === "same exercise" || evidence === "certain names") return withWarning;
-  const isTeamName = /team|group|gruppe/i.test(name);
-  if (evidence === "guessed names" && place === "wrapper" && !hasOwnWork && !isTeamName) return withWarning;
-  // Without names from the roster, the layout decides: `homework/` with several archives is a class.
-  if (evidence === "none" && hasClassEntries) return split;
-  return { learners: [evidence === "none" ? whole : { ...whole, namedEntries: entries }], remarks: [] };
+  const decision = splitDecisions[evidence][kindOfFolder({ name, place, guess, hasOwnWork })];
+  if (decision === "split" || (decision === "by layout" && hasClassEntries)) return split;
+  if (decision === "split and warn") {
+    const entries = split.learners.map((learner) => learner.name);
+    return { ...split, splits: [{ name, entries }, ...(split.splits ?? [])] };
+  }
+  const namedEntries = split.learners.flatMap((learner) => learner.namedEntries ?? learner.name);
+  return { learners: [decision === "keep and warn" ? { ...whole, namedEntries } : whole], remarks: [] };
 }
+
+/**
+ * - `teacher's`: the teacher has named it, or it is called `submissions`.
+ * - `only one`: it is all that the teacher's folder holds, and nothing suggests a team.
+ * - `other`: it may be one team's submission.
+ */
+type FolderKind = "teacher's" | "only one" | "other";
+
+function kindOfFolder(folder: {
+  name: string;
+  place: FolderPlace;
+  guess: LayoutGuess;
+  hasOwnWork: boolean;
+}): FolderKind {
+  const { name, place, guess, hasOwnWork } = folder;
+  // One archive among the submissions may be a team's, even if it wraps its work in `submissions/`.
+  if (place === "named" || (isClassName(name) && (guess !== "learner" || place === "wrapper"))) return "teacher's";
+  return place === "wrapper" && !hasOwnWork && !/team|group|gruppe/i.test(name) ? "only one" : "other";
+}
+
+/** With "by layout", no name from the roster decides, and `homework/` with several archives is a class. */
+type SplitDecision = "split" | "split and warn" | "keep and warn" | "by layout";
+
+/** What becomes of a folder whose entries may be separate submissions. */
+const splitDecisions: Record<ClassEvidence, Record<FolderKind, SplitDecision>> = {
+  "same exercise": { "teacher's": "split", "only one": "split and warn", other: "split and warn" },
+  "certain names": { "teacher's": "split and warn", "only one": "split and warn", other: "split and warn" },
+  "guessed names": { "teacher's": "split and warn", "only one": "split and warn", other: "keep and warn" },
+  none: { "teacher's": "split", "only one": "by layout", other: "by layout" },
+};
 
 /**
  * Whether a subfolder may itself hold a class: a platform's download, a folder named like one, or a folder that has no

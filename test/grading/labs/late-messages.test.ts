@@ -42,7 +42,7 @@ function shortest(...judgement: [source: string, stage: number, scenario: RegExp
   return { text: evidenceLines(evidence!, sentence, undefined, 1).join(" "), hint: evidence!.storyboard!.hint };
 }
 
-test("a repeated write is shown with the snapshot that covers it", { tags: "release" }, () => {
+test("a repeated write is blamed on the snapshot that covers it, and a stale read is not", { tags: "release" }, () => {
   const keepsTable: Change = [
     "state.machine = copyOf(snapshot.machine);",
     "state.machine.data = { ...snapshot.machine.data };",
@@ -50,9 +50,6 @@ test("a repeated write is shown with the snapshot that covers it", { tags: "rele
   const { text, hint } = shortest(changed(solutionText(), keepsTable), 5, /./);
   expect(text).toContain("gets Install");
   expect(hint).toContain("snapshot");
-});
-
-test("a stale read is not blamed on a snapshot", { tags: "release" }, () => {
   expect(shortest(mutant("read-round-of-earlier-term"), 6, /old reads arrive/).hint).toBeUndefined();
 });
 

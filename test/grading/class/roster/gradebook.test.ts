@@ -114,7 +114,9 @@ test("a gradebook of an earlier run is not mistaken for today's", async () => {
   await write(canvas("Homework 1 (991)"));
   const [before] = [readFileSync(join(out, "gradebook.csv"), "utf8")];
   expect(await write("name,id\nAda,1\n")).toEqual([
-    "--roster is not a gradebook from Canvas or Moodle, so no gradebook.csv was written. The earlier one is now called gradebook-earlier.csv",
+    expect.stringMatching(
+      /^--roster has neither .* no gradebook.csv was written. The earlier one is now called gradebook-earlier.csv$/,
+    ),
   ]);
   expect(existsSync(join(out, "gradebook.csv"))).toBe(false);
   expect(readFileSync(join(out, "gradebook-earlier.csv"), "utf8")).toBe(before);
@@ -293,6 +295,9 @@ test("the teacher is told why there is no gradebook", async () => {
   ]);
   const roster = readRoster(Buffer.from("name\nAda\n"));
   expect(await writeForUpload(out, batch, { paths: [], roster, assignment: "Raft" })).toEqual([
-    "--roster is not a gradebook from Canvas or Moodle, so --assignment has no effect",
+    expect.stringMatching(/^--roster has neither .* no gradebook.csv was written, and --assignment has no effect$/),
+  ]);
+  expect(await writeForUpload(out, batch, { paths: [], roster })).toEqual([
+    expect.stringMatching(/^--roster has neither the columns of Canvas.* no gradebook.csv was written$/),
   ]);
 });

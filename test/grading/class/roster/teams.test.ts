@@ -81,6 +81,24 @@ test("a folder of teams is split into its teams", async () => {
   expect((await read(files)).answerCounts).toEqual({ "Team 3": 2, "Team 4": 2 });
 });
 
+test("the warning about a split names the teams, and not their members", async () => {
+  const files = {
+    "in/week3.zip": zipOf({
+      ...within("Team 3", byFirstNames),
+      ...within("Team 4", divided("availability_eva.ts", "vector-clock_roth.ts")),
+    }),
+  };
+  const { warnings } = await read(files, { paths: ["in"] });
+  expect(warnings.filter((warning) => warning.includes("was split"))).toEqual([
+    expect.stringContaining("in it: Team 3, Team 4."),
+  ]);
+});
+
+test("one owner's two answers to an exercise do not split a team", async () => {
+  const files = within("Team 3", { ...byFirstNames, "availability_ada_v2.ts": `${answer(first)}\n// Again.` });
+  expect((await read(files)).answerCounts).toEqual({ "Team 3": 2 });
+});
+
 test("an archive of teams is still split once corrections.csv has the teams", async () => {
   const files = {
     "week3.zip": zipOf({ ...within("Team 3", byFirstNames), "Bob Beck/availability.ts": answer(first) }),
@@ -115,17 +133,14 @@ test("the only folder in the teacher's is the class, unless it is called a team"
 });
 
 test("generated teams and classes: no folder is divided, or left whole, without a warning", async () => {
-  const property = fc.asyncProperty(
-    innerFolders(),
-    async ({ csv, folder, files, isTeam, isCertain, sharesExercise }) => {
-      // A number after an exercise's name is taken for a version, not for an id.
-      fc.pre(!/_\d+\.ts$/.test(files[0]!.path));
-      const texts = Object.fromEntries(files.map(({ path, id }) => [path, answer(id)]));
-      const { answerCounts, warnings } = await read(within(folder, texts), { csv });
-      const isWhole = folder in answerCounts;
-      expect(isWhole).toBe(!isCertain && !sharesExercise);
-      if (!isWhole || !isTeam) expect(warnings).toEqual([expect.stringContaining(folder)]);
-    },
-  );
+  const property = fc.asyncProperty(innerFolders(), async ({ csv, folder, files, isCertain, sharesExercise }) => {
+    // A number after an exercise's name is taken for a version, not for an id.
+    fc.pre(!/_\d+\.ts$/.test(files[0]!.path));
+    const texts = Object.fromEntries(files.map(({ path, id }) => [path, answer(id)]));
+    const { answerCounts, warnings } = await read(within(folder, texts), { csv });
+    const isWhole = folder in answerCounts;
+    expect(isWhole).toBe(!isCertain && !sharesExercise);
+    expect(warnings).toEqual([expect.stringContaining(folder)]);
+  });
   await fc.assert(property, { seed: 1, numRuns: 30, endOnFailure: true });
 });

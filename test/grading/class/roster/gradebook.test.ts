@@ -120,7 +120,7 @@ test("a gradebook of an earlier run is not mistaken for today's", async () => {
   ]);
   expect(existsSync(join(out, "gradebook.csv"))).toBe(false);
   expect(readFileSync(join(out, "gradebook-earlier.csv"), "utf8")).toBe(before);
-  expect(await write("name,id\nAda,1\n")).toEqual([]);
+  expect(await write("name,id\nAda,1\n")).toEqual([expect.stringMatching(/no gradebook.csv was written$/)]);
 });
 
 test("feedback that Canvas cannot assign is named", async () => {

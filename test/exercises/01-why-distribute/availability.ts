@@ -18,7 +18,8 @@
 import type { AvailabilityAnswer } from "distlab";
 
 export const series: AvailabilityAnswer["series"] = (parts) => {
-  void parts; // All parts are needed. Replace this line and the next with your code.
+  // All parts are needed. Replace the next two lines with your code.
+  void parts; // This only stops the compiler from warning about an unused parameter.
   return -1;
 };
 

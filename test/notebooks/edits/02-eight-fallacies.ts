@@ -38,4 +38,17 @@ export const edits: Edit[] = [
     run: "village-sale",
     shows: /timeout at 700 ms/,
   },
+  // An order that is repeated on the way is shipped twice, as the text warns.
+  {
+    invited: "still-phones",
+    cell: "repaired",
+    replace: [
+      ["function* repaired", 'import { duplicate } from "distlab";\nfunction* repaired'],
+      [
+        'testAll({ "first checkout": checkout, "last checkout": repaired });',
+        'show(verdictOn(repaired, { faults: [duplicate({ from: "till", to: "warehouse-1", nth: 3 })] }));',
+      ],
+    ],
+    shows: /✗ an order is shipped twice/,
+  },
 ];

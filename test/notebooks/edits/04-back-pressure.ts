@@ -72,4 +72,15 @@ export const edits: Edit[] = [
     shows: /^ +8\d +\d+\b/m,
   },
   { invited: "longer", cell: "bounded", replace: [["1200", "2000"]], shows: /100 +50\.00%/ },
+  // A budget that is saved up for five quiet minutes does not end the storm.
+  {
+    invited: "only-the-budget",
+    cell: "storm-model",
+    replace: [
+      ["const queue: Request[] = [];", "const queue: Request[] = [];\n  let saved = 300 * 800 * budget;"],
+      ["timedOut.slice(0, 80 * budget)) {", "timedOut.slice(0, (saved += 80 * budget))) {\n      saved -= 1;"],
+    ],
+    run: "client-runs",
+    shows: /\n +60 +0 +0 +0 +800/,
+  },
 ];

@@ -25,8 +25,14 @@ export const edits: Edit[] = [
   {
     invited: "end-to-end",
     cell: "key-passed-on",
-    replace: [["euros: 30, key", "euros: 30"]],
-    shows: /^charges: 3; record: paid +✗/m,
+    replace: [["euros: 30, key: fullKey", "euros: 30"]],
+    shows: /^charges: 3; records: 1 +✗/m,
+  },
+  {
+    invited: "end-to-end",
+    cell: "key-passed-on",
+    replace: [["key: fullKey", "key"]],
+    shows: /^charges: 1; records: 2 +✗/m,
   },
   // The summary's checks catch a broken mechanism.
   {

@@ -56,14 +56,14 @@ export const edits: Edit[] = [
       ["state.isPrimary = true;", 'state.isPrimary = true;\n    console.log("A takes over");'],
     ],
     run: "fenced",
-    shows: /A takes over\n[^]*switches B off first( +✓[^✓✗]+){3}$/,
+    shows: /A takes over\n[^]*switches B off first( +✓[^✓✗]+){3} ✗ €200$/,
   },
   {
     invited: "withdrawal",
     cell: "failover-machines",
     replace: [["savings = 100", "savings = 250"]],
     run: "fenced",
-    shows: /switches B off first( +✓ €250[^✓✗]+){3}$/,
+    shows: /switches B off first( +✓ €250[^✓✗]+){3} ✗ €500$/,
   },
   // The summary's checks catch a broken mechanism.
   {

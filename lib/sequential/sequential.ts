@@ -162,14 +162,15 @@ function deduplicateRequest(
   return "ignored";
 }
 
-/** The node's displayed state: the user's fields, and what the node waits for. */
+/**
+ * The node's displayed state: the user's fields, and the calls and sleeps that the node waits for. The checksums of
+ * links depend on when these values change.
+ */
 function view({ running, ...userFields }: StateFields & { running: ExecutionState }): NodeView {
-  const servers = [...new Set(running.waits.flatMap((wait) => (wait?.request ? [wait.to] : [])))];
-  // Beside a call, a sleep is nearly always its timeout.
-  const otherwise = running.waits.some(Boolean) ? "a timer" : "nothing";
-  const awaited =
-    servers.length === 0 ? otherwise : `${servers.length > 1 ? "replies" : "a reply"} from ${servers.join(", ")}`;
-  return { fields: { ...userFields, "waits for": awaited } };
+  const waits = running.waits.flatMap((wait) =>
+    wait ? [wait.request ? `${wait.to}.${wait.request.kind}` : "sleep"] : [],
+  );
+  return { fields: { ...userFields, "waits for": waits.join(", ") || "nothing" } };
 }
 
 /** Whether `sequential` has made this protocol, or the one that it is a copy of. */

@@ -9,7 +9,7 @@ import type { PlayerOptions } from "../player/options";
 import { statesAt } from "../player/playback";
 import type { Plan } from "../space/coordinates";
 import { drawnCopies } from "../space/coordinates";
-import { splitCamelCase } from "../words";
+import { list, splitCamelCase } from "../words";
 import type { LogChange, NarrationModel, Stop } from "./model";
 import { splitAtNames } from "./model";
 import { checkNarrator, narrate } from "./narrate";
@@ -34,12 +34,20 @@ const stepOf = ({ steps }: PlayerModel, event: number): number =>
     steps.findLastIndex((step) => step.event <= event),
   );
 
+/** The waits of a sequential node, such as `C.copy, sleep`, in words. Beside a call, a sleep is nearly always its timeout. */
+function awaitedText(waits: string): string {
+  const servers = [...new Set(waits.split(", ").flatMap((wait) => /^(.+)\.[^.]+$/.exec(wait)?.[1] ?? []))];
+  if (servers.length === 0) return waits.startsWith("sleep") ? "a timer" : waits;
+  return `${servers.length > 1 ? "replies" : "a reply"} from ${list(servers)}`;
+}
+
 /** A machine's role and first fields, for a narrator that has no words for them. */
 function plainFacts(model: PlayerModel, step: number, lane: number, count: number): readonly string[] {
   const { role, fields } = statesAt(model, step)[lane]!;
-  return [role, ...fields.map(({ name, value }) => `${splitCamelCase(name)}: ${value}`)]
-    .filter(Boolean)
-    .slice(0, count);
+  const lines = fields.map(
+    ({ name, value }) => `${splitCamelCase(name)}: ${name === "waits for" ? awaitedText(value) : value}`,
+  );
+  return [role, ...lines].filter(Boolean).slice(0, count);
 }
 
 function toFact(line: MachineFact | string): MachineFact {

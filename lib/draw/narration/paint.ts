@@ -253,7 +253,8 @@ function paintMessages(
     const { point, spot } = message;
     if (!awaited.has(point) || awaited.size > mostAwaited) return message;
     const size = labelSize(point.label);
-    const [across, down] = [size.width / 2 + 8, size.height / 2 + 6];
+    const across = size.width / 2 + 8;
+    const down = size.height / 2 + 6;
     const beside = [
       [0, -down],
       [0, down],

@@ -5,10 +5,10 @@
  * never sees it. See docs/decisions/jupyter.md.
  */
 import { deeperSectionsOf } from "./going-deeper-sections";
-import { vegaLiteMime } from "./display";
 import { isFoldedCode, leftOffStillPages } from "./folding";
 import { courseMetadataOf, isObject, type Json, type JsonObject } from "./json";
 import { spoilerWarning } from "./summary-section";
+import { svgAsImage } from "./svg-as-image";
 
 /** A cell of nbformat whose texts are single strings. */
 interface FileCell extends JsonObject {
@@ -121,19 +121,5 @@ function withFirstLines(cell: FileCell): JsonObject {
   return withAdded(cell, added);
 }
 
-/**
- * Stores an SVG as an HTML image instead. Until a notebook is trusted, Jupyter shows such an image, but no SVG. It
- * draws charts from their Vega-Lite specification.
- */
-function withImage(output: Json): Json {
-  if (!isObject(output) || !isObject(output["data"])) return output;
-  const { "image/svg+xml": svg, ...data } = output["data"];
-  if (typeof svg !== "string" || "text/html" in data || vegaLiteMime in data) return output;
-  const escape = (character: string): string =>
-    `%${character.charCodeAt(0).toString(16).toUpperCase().padStart(2, "0")}`;
-  // A browser drops the line ends in an address. They keep the lines of the file short.
-  const encoded = svg.replaceAll(/[%#&'\t\r\n]/g, escape).replaceAll("%0A", "%0A\n");
-  const alt = (/aria-label="([^"]*)"/.exec(svg)?.[1] ?? "").replaceAll("'", "&#39;");
-  const html = `<img data-distlab-svg alt='${alt}' src='data:image/svg+xml,${encoded}'>`;
-  return { ...output, data: { ...data, "text/html": html } };
-}
+const withImage = (output: Json): Json =>
+  isObject(output) && isObject(output["data"]) ? { ...output, data: svgAsImage(output["data"]) } : output;

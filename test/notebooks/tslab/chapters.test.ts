@@ -1,8 +1,9 @@
-/** Notebooks as others run them: samples under nbclient and on stock tslab. `compiles.test.ts` has all notebooks. */
+/** Notebooks as others run them: samples under nbclient, and all on stock tslab. */
 // @module-tag release
 import { copyFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { expect, test } from "vitest";
+import { allNotebooks } from "../../../app/cli/run/notebooks";
 import { courseRoot } from "../../../app/course/paths";
 import { runChapters } from "../runs/run-chapters";
 import { sampleNotebooks } from "../../programs/jupyter/sample";
@@ -23,14 +24,9 @@ test.each(sampleNotebooks.map((name) => `${name}.ipynb`))("%s runs in Jupyter", 
   expect(written.filter(({ outputs }) => outputs.some((output) => output.output_type === "error"))).toEqual([]);
 });
 
-test.for([
-  ["01-why-distribute", "charts, controls and services"],
-  ["02-eight-fallacies", "sequential code"],
-  ["14-raft-election", "players and the model checker"],
-  ["19-real-systems", "real processes"],
-  ["24-build-a-store", "a lab"],
-  ["on-call", "incidents"],
-] as const)("on stock tslab %s, with %s, shows the same drawings and text", ([name]) => {
+const names = allNotebooks(courseRoot()).map((path) => basename(path, ".ipynb"));
+
+test.each(names)("on stock tslab %s shows the same drawings and text", (name) => {
   const { status, text } = runChapters(name, "--check", "--kernel", "stock");
   expect(status, text).toBe(0);
 });

@@ -62,6 +62,17 @@ describe("an execution", () => {
     expect((await ask("shell", "execute_request", content)).reply.content["status"]).toBe(status);
   });
 
+  test.each([
+    [true, "text/html"],
+    [false, "image/svg+xml"],
+  ])("that draws, for a client with allow_stdin %s, sends the drawing once, as %s", async (allowsInput, type) => {
+    const code = '({ toMimeBundle: () => ({ "image/svg+xml": "<svg/>", "text/plain": "a drawing" }) })';
+    const { published } = await ask("shell", "execute_request", { ...executeContent(code), allow_stdin: allowsInput });
+    const data = published.find(({ content }) => content["data"])!.content["data"] as Record<string, string>;
+    expect(Object.keys(data).toSorted()).toEqual([type, "text/plain"]);
+    expect(data[type]).toMatch(allowsInput ? /^<img .*src='data:image\/svg\+xml,<svg\/>'>$/ : /^<svg/);
+  });
+
   test("that fails sends the error both ways", async () => {
     const { reply, published, types } = await ask(
       "shell",
@@ -174,6 +185,22 @@ describe("an editor's questions", () => {
     expect(shown!["text/plain"]).toContain("function quorum(nodes: number): number");
     expect(shown!["text/markdown"]).toContain("```typescript\nfunction quorum(nodes: number): number\n```");
     expect(await kernel().inspect("   ", 1)).toBeUndefined();
+  });
+
+  test("inspection shows a description, its errors and its example apart", async () => {
+    const comment = ["Halves.", "@param n a number", "@throws RangeError if odd", "@example", "half(4);"];
+    await kernel().execute(`/**\n * ${comment.join("\n * ")}\n */\nfunction half(n: number) { return n / 2; }`);
+    expect(
+      String((await kernel().inspect("half(4)", 2))!["text/markdown"])
+        .split("\n\n")
+        .slice(1),
+    ).toEqual([
+      "Halves.",
+      "`n`: a number",
+      "**Throws:** RangeError if odd",
+      "**Example:**",
+      "```typescript\nhalf(4);\n```",
+    ]);
   });
 
   test("inspection between a call's brackets shows the function's signature", async () => {

@@ -3,6 +3,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
+import { messageOf } from "../../lib/text/error-message";
 import { stateFolder } from "../course/folders";
 import { decodeUtf8 } from "../work/disk/encoding";
 import { backUpContent, makeFolder, writeAtomically } from "../work/disk/files";
@@ -13,8 +14,6 @@ export interface Findings {
   /** Departures from house style, which only this project's own CI enforces. */
   readonly warnings: readonly string[];
 }
-
-export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** Runs `action`, and puts a file's name before the message of its error. */
 export function inFile<Result>(path: string, action: () => Result, remedy = ""): Result {

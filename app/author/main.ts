@@ -4,6 +4,7 @@ import { basename, dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { Command, CommanderError, Option } from "commander";
 import { grading } from "distlab";
+import { messageOf } from "../../lib/text/error-message";
 import { findCourseFolders } from "../course/folders";
 import { hasPage, isNumberedChapter } from "../course/notebook-ids";
 import { parseNotebook } from "../notebook/nbformat";
@@ -12,7 +13,7 @@ import { ChapterCopies } from "../work/disk/chapter-copies";
 import { declinePageEdits, readDraft, refreshText } from "./merge-edits";
 import { finishChapter, type FinishOptions, type Outcome, type Rules } from "./finish-chapter";
 import { newChapterText, newExercise, withNewExercise, type NewExercise } from "./templates";
-import { inFile, messageOf, withoutStack, Workspace } from "./chapter-files";
+import { inFile, withoutStack, Workspace } from "./chapter-files";
 
 interface Flags extends FinishOptions {
   readonly text?: true;

@@ -89,8 +89,7 @@ export class HeadlessKernel implements CellRunner {
     const collector = new OutputCollector();
     for (const message of messages) collector.add(messageOf(message));
     const milliseconds = performance.now() - startTime;
-    // The outcome "late" means that the cell timed out.
-    if (outcome !== "late")
+    if (outcome !== "timed out")
       return { status: outcome === "ok" ? "ok" : "error", outputs: collector.outputs, milliseconds };
     const evalue = `the cell ran longer than ${timeoutMs} ms and was interrupted`;
     const timeoutError: NotebookOutput = { output_type: "error", ename: "TimeoutError", evalue, traceback: [evalue] };
@@ -103,7 +102,7 @@ export class HeadlessKernel implements CellRunner {
     await sleep(settleMs);
     for (const [id, listener] of this.#lateOutputListeners) {
       const messages = (await this.#tab.evaluate(
-        `distlabKernel.late(${JSON.stringify(id)})`,
+        `distlabKernel.takeLaterMessages(${JSON.stringify(id)})`,
       )) as readonly OutputMessage[];
       for (const output of messages.map((message) => outputOf(messageOf(message))))
         if (output !== undefined) listener?.(output);

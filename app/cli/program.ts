@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Command, CommanderError } from "commander";
+import { messageOf } from "../../lib/text/error-message";
 import { errorCode } from "../work/disk/files";
 import { commandGroups, commands } from "./commands";
 import type { Context } from "./context";
@@ -108,7 +109,7 @@ function reportError(error: unknown, context: Context): number {
     return exitCodes.usage;
   }
   const fileErrorMessage = describeFileError(error);
-  const message = fileErrorMessage ?? (error instanceof Error ? error.message : String(error));
+  const message = fileErrorMessage ?? messageOf(error);
   writer.line(`${label} ${message === "" ? "unknown error" : message}`);
   if (error instanceof CommandError) {
     if (error.remedy !== "") writer.line(`  ${error.remedy}`);

@@ -3,6 +3,7 @@
  * progress line appear on terminals only.
  */
 import { stripVTControlCharacters } from "node:util";
+import { truncate } from "../../lib/text/truncate";
 
 /** An output stream, such as `process.stdout`. */
 export interface Sink {
@@ -64,41 +65,16 @@ export class Writer {
     this.#sink.write(`${text}\n`);
   }
 
+  /** Shortens a text so that the terminal does not wrap it. A shortened text loses its colours. */
+  fit(text: string): string {
+    return visibleLength(text) < this.width ? text : truncate(stripVTControlCharacters(text), this.width - 1);
+  }
+
   /** Returns the text wrapped in the style's ANSI codes, or unchanged if colours are off. */
   style(style: Style, text: string): string {
     const [on, off] = ansiCodes[style];
     return this.usesColours && text !== "" ? `\u001B[${on}m${text}\u001B[${off}m` : text;
   }
-}
-
-/** A status line that is redrawn in place. Prints nothing if the output is not a terminal. */
-export class StatusLine {
-  readonly #writer: Writer;
-  #currentText = "";
-
-  constructor(writer: Writer) {
-    this.#writer = writer;
-  }
-
-  show(text: string): void {
-    if (!this.#writer.isTerminal) return;
-    const truncatedText = truncate(text, this.#writer.width - 1);
-    if (truncatedText === this.#currentText) return;
-    this.#writer.write(`\r\u001B[2K${truncatedText}`);
-    this.#currentText = truncatedText;
-  }
-
-  clear(): void {
-    if (this.#currentText === "") return;
-    this.#writer.write("\r\u001B[2K");
-    this.#currentText = "";
-  }
-}
-
-/** Truncates a text to `width` columns. A truncated text loses its colours. */
-export function truncate(text: string, width: number): string {
-  const characters = [...stripVTControlCharacters(text)];
-  return characters.length <= width ? text : `${characters.slice(0, Math.max(0, width - 1)).join("")}…`;
 }
 
 const barWidth = 20;
@@ -134,8 +110,3 @@ export function alignColumns(rows: readonly (readonly string[])[], gap = 2): str
 }
 
 const visibleLength = (text: string): number => [...stripVTControlCharacters(text)].length;
-
-/** Formats a count with its noun in the singular or plural: "1 cell", "2 cells". */
-export function formatCount(count: number, singular: string, plural = `${singular}s`): string {
-  return `${count} ${count === 1 ? singular : plural}`;
-}

@@ -17,7 +17,7 @@ import type {
 import { findProtocol } from "./built-in-protocols";
 import type { ClusterProtocol } from "./built-in-protocols";
 import type { ProcessJob, TraceLevel } from "./ipc-messages";
-import { Member } from "./process-handle";
+import { Member } from "./member";
 import { clientNames, operationsOf, readerName, commandClientName } from "./workload";
 import type { LoadOptions } from "./workload";
 import { oneShotClient } from "./one-shot-client";

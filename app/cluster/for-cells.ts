@@ -1,6 +1,7 @@
 /** The helper process that cells start to measure a real cluster. It replies over IPC, and exits with its parent. */
 import { fileURLToPath } from "node:url";
 import type { ProgramAnswer, ProgramRequest } from "distlab";
+import { messageOf } from "../../lib/text/error-message";
 import { etcdFigures } from "../etcd/main";
 import type { EtcdRunOptions } from "../etcd/run";
 import { etcdMissingMessage } from "../etcd/servers";
@@ -24,7 +25,7 @@ process.on("message", (request: ProgramRequest) => {
   handleRequest(request)
     .catch((error: unknown): ProgramAnswer => ({
       kind: "failed",
-      why: error instanceof Error ? error.message : String(error),
+      why: messageOf(error),
     }))
     .then((answer) => process.send!(answer));
 });

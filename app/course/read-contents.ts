@@ -3,6 +3,7 @@
 import { existsSync } from "node:fs";
 import { open, readdir, readFile, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { messageOf } from "../../lib/text/error-message";
 import { deeperSectionsOf } from "../notebook/going-deeper-sections";
 import { exerciseOf } from "../notebook/exercise";
 import { openConflictsIn } from "../notebook/merge";
@@ -164,7 +165,7 @@ async function readChapter(path: string, id: string, scope: ReadScope, course: s
       questions: [],
       searchEntries: [],
     };
-    const message = error instanceof Error ? error.message : String(error);
+    const message = messageOf(error);
     return {
       id,
       path: `notebooks/${id}.ipynb`,

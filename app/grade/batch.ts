@@ -5,6 +5,7 @@ import { createHash } from "node:crypto";
 import { dirname, join } from "node:path";
 import { performance } from "node:perf_hooks";
 import pLimit from "p-limit";
+import { messageOf } from "../../lib/text/error-message";
 import { timeLimitMs } from "../../lib/grade/check-answer";
 import { exerciseFiles, exerciseIds } from "../../lib/grade/loader";
 import { textOf } from "../../lib/grade/modules";
@@ -415,7 +416,7 @@ async function verdictOrUnjudged({ judge }: JudgeJob, verdict: Promise<Verdict>)
   try {
     return await verdict;
   } catch (error) {
-    const problem = `it could not be judged: ${error instanceof Error ? error.message : String(error)}`;
+    const problem = `it could not be judged: ${messageOf(error)}`;
     return { result: exerciseResult(judge.exercise, [], { problems: [problem], unjudged: true }), remarks: [] };
   }
 }

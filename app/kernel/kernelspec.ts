@@ -12,6 +12,7 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { basename, delimiter, dirname, isAbsolute, join, relative } from "node:path";
+import { messageOf } from "../../lib/text/error-message";
 import { findCourseFolders, installedCourse } from "../course/folders";
 import { isSamePath } from "../course/same-path";
 import { courseRoot, launcherPath } from "../course/paths";
@@ -201,8 +202,4 @@ export function removeKernelspec(options: KernelspecOptions = {}): KernelspecRes
   } catch (error) {
     throw new Error(`the kernel cannot be removed from ${folder}: ${messageOf(error)}`, { cause: error });
   }
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -2,6 +2,7 @@
  * Finds a chapter's *Going deeper* sections. The other cells are its main path. A section is marked in the cell that
  * begins with its heading: `{"distlab": {"deeper": "How stale can a read be?"}}`.
  */
+import { counted } from "../../lib/text/plural";
 import { courseMetadataOf, type JsonObject } from "./json";
 
 /** A cell in either model of a notebook. Its source is one string. */
@@ -32,7 +33,7 @@ export function deeperSectionsOf<Cell extends AnyCell>(cells: readonly Cell[]): 
     const { deeper: question, minutes } = courseMetadataOf(cell);
     if (open !== null && level > 0 && level <= open.level) open = null;
     if (open === null && level > 1 && typeof question === "string") {
-      const time = typeof minutes === "number" ? ` · ${minutes} minute${minutes === 1 ? "" : "s"}` : "";
+      const time = typeof minutes === "number" ? ` · ${counted(minutes, "minute")}` : "";
       open = { level, cells: [] };
       sections.push({ ...open, title, question, label: `Going deeper${time}` });
     }

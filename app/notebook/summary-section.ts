@@ -1,4 +1,5 @@
 /** Finds a chapter's "Summary" section, and the cells in it whose code gives away the answer to an exercise. */
+import { plural } from "../../lib/text/plural";
 import { courseMetadataOf, isObject, type JsonObject } from "./json";
 import { joinMultiline } from "./notebook";
 
@@ -11,7 +12,7 @@ export function exercisesAnsweredBy({ metadata: { distlab } }: { readonly metada
 export function spoilerWarning(cell: { readonly id?: unknown; readonly metadata: JsonObject }): string | null {
   const names = exercisesAnsweredBy(cell).map((id) => `“${id.replace(/^.*\//, "")}”`);
   if (names.length === 0) return null;
-  const answers = `answers the ${names.length === 1 ? "exercise" : "exercises"} ${names.join(", ")}`;
+  const answers = `answers the ${plural(names.length, "exercise")} ${names.join(", ")}`;
   const { fold } = courseMetadataOf(cell);
   if (typeof fold !== "string") return `Spoiler: this code ${answers}`;
   // The check of an answer is left out with the answer, but does not give it away.

@@ -3,6 +3,7 @@ import type { Stats } from "node:fs";
 import { constants } from "node:fs";
 import { access, readdir, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
+import { messageOf } from "../../lib/text/error-message";
 import { checkNotebook, formatNotebook, parseNotebook } from "../notebook/nbformat";
 import type { Notebook } from "../notebook/nbformat";
 import { badRequest, HttpError, notFound } from "./errors";
@@ -207,7 +208,7 @@ function parseOrBadRequest(parse: () => Notebook): Notebook {
   try {
     return parse();
   } catch (error) {
-    throw badRequest(error instanceof Error ? error.message : String(error));
+    throw badRequest(messageOf(error));
   }
 }
 

@@ -1,6 +1,7 @@
 // Jupyter's routes for kernels, kernelspecs and sessions, and the WebSocket that carries a kernel's messages.
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { WebSocket } from "@fastify/websocket";
+import { messageOf } from "../../lib/text/error-message";
 import { HttpError, notFound } from "./errors";
 import { kernelName } from "./kernels";
 import type { Kernels } from "./kernels";
@@ -50,7 +51,7 @@ async function withStartError(task: Promise<void>): Promise<void> {
   try {
     await task;
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = messageOf(error);
     throw new HttpError(500, "kernel-failed", `The kernel did not start: ${reason}.`);
   }
 }

@@ -1,6 +1,7 @@
 // The server's proxy for one kernel: relays messages between the kernel's process and any number of connected pages.
 // The kernel's id stays the same when its process dies or is restarted.
 import pLimit from "p-limit";
+import { messageOf } from "../../lib/text/error-message";
 import { createMessage } from "../kernel/protocol/messages";
 import type { Channel, Message } from "../kernel/protocol/messages";
 import type { KernelExit } from "../kernel/client/process";
@@ -193,7 +194,7 @@ export class Kernel {
       void this.watchForExit(process);
       await process.ready;
     } catch (error) {
-      this.markDead(error instanceof Error ? error.message : String(error));
+      this.markDead(messageOf(error));
       throw error;
     }
     this.state = "idle";

@@ -1,6 +1,7 @@
 // A worker thread that parses one large notebook or save request, so that the server's main thread is not blocked.
 import { readFileSync } from "node:fs";
 import { parentPort, workerData } from "node:worker_threads";
+import { messageOf } from "../../lib/text/error-message";
 import { parseNotebook } from "../notebook/nbformat";
 import { encodeContent } from "./contents-model";
 import { HttpError } from "./errors";
@@ -35,7 +36,7 @@ function handleRequestSafely(request: LargeFileRequest): LargeFileResponse {
     const isClientError = error instanceof HttpError || request.kind === "read";
     return {
       kind: isClientError ? "refused" : "failed",
-      message: error instanceof Error ? error.message : String(error),
+      message: messageOf(error),
     };
   }
 }

@@ -2,6 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, isAbsolute, join, resolve } from "node:path";
+import { messageOf } from "../../lib/text/error-message";
 import { errorCode } from "../work/disk/files";
 import { homeVariable } from "../course/folders";
 import type { Grader } from "../course/api-types";
@@ -123,7 +124,7 @@ function checkWritable(learner: string): string | null {
     rmSync(probe);
     return null;
   } catch (error) {
-    const reason = errorCode(error) ?? (error instanceof Error ? error.message : String(error));
+    const reason = errorCode(error) ?? messageOf(error);
     return (
       `What you do is not saved: the folder ${learner} cannot be written (${reason}). ` +
       `Name one of your own: ${homeVariable}=FOLDER npx distlab start`

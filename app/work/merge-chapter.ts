@@ -1,6 +1,7 @@
 // A three-way merge of a learner's chapter copy with the course's newer version. Untouched cells are updated, and the
 // learner's edits and outputs stay. A cell that both changed is merged by lines, or else appears in both versions.
 import { diffIndices } from "node-diff3";
+import { plural } from "../../lib/text/plural";
 import { courseMetadataOf } from "../notebook/json";
 import { insertionIndex, merge, otherVersionOf } from "../notebook/merge";
 import type { AncestorCell } from "../notebook/merge";
@@ -130,7 +131,7 @@ const withAncestorDigest = (cell: Cell, ancestorDigest: string | undefined): Cel
     : { ...cell, metadata: { ...cell.metadata, distlab: { ...courseMetadataOf(cell), ancestorDigest } } };
 
 const remarkOn = (ids: readonly string[], opening: string): readonly string[] =>
-  ids.length === 0 ? [] : [`${opening} the ${ids.length === 1 ? "cell" : "cells"} ${ids.join(", ")}.`];
+  ids.length === 0 ? [] : [`${opening} the ${plural(ids.length, "cell")} ${ids.join(", ")}.`];
 
 /** The ids of the base's cells that both sides have changed or removed, each in its own way. */
 export const contestedCells = (base: ChapterDigests, mine: ChapterDigests, theirs: ChapterDigests): readonly string[] =>

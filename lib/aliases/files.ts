@@ -169,6 +169,7 @@ export const movedFiles: { readonly [formerPath: string]: string } = {
   "seeds/flights": "seeds/in-flight",
   "seeds/shrink": "seeds/shrink/index",
   "seeds/shrink/referee": "seeds/shrink/oracle",
+  "seeds/shrunk-run": "seeds/scheduled-run",
   "seeds/stalls/calm": "seeds/stalls/fault-free-suffix",
   "seeds/tell": "trace/describe",
   "seeds/teller": "seeds/described-replay",

@@ -7,6 +7,7 @@ export const movedNames: { readonly [formerPath: string]: { readonly [presentPat
   "draw/player/html": { "draw/player/fingerprint": "fingerprint" },
   "draw/space/plan": { "draw/space/shown": "type Shown" },
   "draw/space/story": { "draw/space/changes": "type Change" },
+  "draw/units": { "text/choices": "isSameChoice, normalisePercentSpacing, normalisePercentSpacing as inTodaysForm" },
   "former-names": { "aliases/guards": "formerGuardNames" },
   "grade/answer": { "aliases/names": "type Made" },
   "grade/bundle": { "grade/compiler/compile": "type Bundled", "grade/check-answer": "type BundleOptions" },

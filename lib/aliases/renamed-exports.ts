@@ -17,7 +17,6 @@ export const renamedExports: { readonly [path: string]: string } = {
   "draw/space/labels": "type LabelRequest as Wish",
   "draw/space/plan-labels": "type PlacedShapes as Places",
   "draw/space/shown": "type ScaledPlan as Shown",
-  "draw/units": "normalisePercentSpacing as inTodaysForm",
   "draw/words": `formatCompactData as data, formatKindAndFields as phrase,
     shortMessageLabel as brief, summariseMessage as gist,
     formatSavedData as contents, toThirdPerson as withS,

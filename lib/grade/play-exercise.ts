@@ -2,6 +2,7 @@
  * Lets the reader solve a schedule exercise by choosing moves in the player. The page calls `beginExercise` through the
  * kernel, then extends the run with `lib/what-if`.
  */
+import { messageOf } from "../text/error-message";
 import { playSchedule } from "../seeds";
 import type { Move } from "../seeds";
 import { shownByHand } from "../what-if/requests";
@@ -25,7 +26,7 @@ export function beginExercise({
     if (!schedule) return { kind: "refused", reason: "The answer to this exercise is not a list of moves." };
     return shownByHand(playSchedule(schedule.wrong, { moves: [] }), moves);
   } catch (error) {
-    return { kind: "refused", reason: error instanceof Error ? error.message : String(error) };
+    return { kind: "refused", reason: messageOf(error) };
   }
 }
 

@@ -5,7 +5,7 @@
 import { textual } from "../draw/drawing";
 import type { Drawing } from "../draw/drawing";
 import { show } from "../draw/show";
-import { isSameChoice } from "../draw/units";
+import { isSameChoice } from "../text/choices";
 
 /** A question to answer before a run, and what was answered. */
 export interface Prediction {

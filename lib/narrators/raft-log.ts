@@ -2,6 +2,7 @@
  * Tells what becomes of clients' writes in Raft. The empty entries that open a term are not told. Copies are counted
  * from the acknowledgements, not from `matchIndex`: with an edited rule, that may count those of other terms.
  */
+import { counted } from "../text/plural";
 import type {
   MachineFact,
   NarratedMessage,
@@ -313,7 +314,7 @@ export const raftLogNarrator: Narrator = {
     if (last?.term !== currentTerm) return [heading, votes];
     const from = [node, ...acknowledgementsOf(moment, node, last).map((reply) => reply.from)];
     const tally = { from, of: serversOf(moment).length, needed: majorityOf(moment) };
-    return [heading, { text: `knows of ${from.length} ${from.length === 1 ? "copy" : "copies"}`, tally }];
+    return [heading, { text: `knows of ${counted(from.length, "copy", "copies")}`, tally }];
   },
   label(message, request) {
     const { kind, operation, done, result, success, term } = message;

@@ -5,7 +5,7 @@ export type { CheckSeedsOptions, SeedsProgress } from "./options";
 export { SeedsReport } from "./report";
 export type { FailingSeed, Shrinking } from "./report";
 export type { Beginning, Move, Schedule, Which, Within } from "./schedule";
-export { ScheduledRun } from "./shrunk-run";
+export { ScheduledRun } from "./scheduled-run";
 export { playSchedule } from "./replay-cell";
 export { shrinkRun } from "./shrink-run";
 export type { ShrinkOptions } from "./shrink-run";

@@ -3,7 +3,7 @@ import type { Traced } from "../trace/replay";
 import { untimed } from "./participants";
 import type { Participants } from "./participants";
 import type { Move, Schedule } from "./schedule";
-import { ScheduledRun, scheduleOf } from "./shrunk-run";
+import { ScheduledRun, scheduleOf } from "./scheduled-run";
 import { transcribe } from "./transcript";
 
 /** The first moves of a run, and its participants. */

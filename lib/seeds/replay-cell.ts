@@ -8,7 +8,7 @@ import { declaredBoundsOf } from "./deadlock/declared-bounds";
 import { participantsOf, safetyOf } from "./options";
 import { prefixOf } from "./prefix";
 import type { Beginning, Move, Schedule } from "./schedule";
-import { ScheduledRun } from "./shrunk-run";
+import { ScheduledRun } from "./scheduled-run";
 
 /**
  * Plays an exact schedule, a list of moves without any randomness, so the run is the same every time. The nodes and

@@ -24,7 +24,7 @@ import { reproduceFailure } from "./shrink/trial";
 import type { FailingSchedule } from "./shrink/trial";
 import { ShrunkFailure } from "./shrunk-failure";
 import type { KeptSchedule } from "./shrunk-failure";
-import { ScheduledRun, scheduleOf, withoutContradictingTimes } from "./shrunk-run";
+import { ScheduledRun, scheduleOf, withoutContradictingTimes } from "./scheduled-run";
 import { eventCount } from "./size";
 import { explainStall } from "./stalls/explain";
 import { noProgress, shrinkStall, stallAfter } from "./stalls/shrink-stall";

@@ -8,8 +8,8 @@ import type { ReplayFailure } from "./participants";
 import { ScheduleReplayer } from "./replayer";
 import type { Shrinking } from "./report";
 import type { Schedule } from "./schedule";
-import { bootCrashLines } from "./shrunk-run";
-import type { ScheduledRun } from "./shrunk-run";
+import { bootCrashLines } from "./scheduled-run";
+import type { ScheduledRun } from "./scheduled-run";
 import type { Calm } from "./stalls/fault-free-suffix";
 import { numberedLines, wrapReportText } from "./described-replay";
 

@@ -2,6 +2,7 @@
  * Calls a protocol's handlers for every host (simulator, model checker, real process, grader), and implements their
  * `out` argument, which validates and freezes effects.
  */
+import { messageOf } from "../text/error-message";
 import type { Data } from "../model/data";
 import { checkPlain, frozenCopy, PlainDataError, thawedCopy } from "../model/data";
 import type { AnyProtocol, Millis, NodeId, Out } from "../protocol";
@@ -309,7 +310,7 @@ function reasonOf(error: unknown): string {
   // A `Misstep` is the failure of a handler that ran in a sandbox; a `Refusal` is an effect that the host rejected.
   if (error instanceof Misstep) return error.message;
   if (error instanceof Refusal) return `called ${error.message}`;
-  const text = error instanceof Error ? error.message : String(error);
+  const text = messageOf(error);
   if (error instanceof TypeError && /read only|not extensible|Cannot delete|Cannot add/.test(text)) {
     return `wrote to something that it shares with others (${text}): messages are frozen, so copy them first`;
   }

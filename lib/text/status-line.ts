@@ -1,22 +1,39 @@
-/** A progress line for long computations. It is written to standard error, and only if that is a terminal. */
+/** A progress line that is redrawn in place. It is written only to a terminal. */
 
 /** Declared here, because the page reaches this file through types, and is compiled without those of Node. */
 declare const process: { readonly stderr: { readonly isTTY?: boolean; write(text: string): unknown } };
 
+interface Output {
+  readonly isTerminal: boolean;
+  write(text: string): void;
+  /** Shortens a text to one line. */
+  fit?(text: string): string;
+}
+
+const standardError: Output = {
+  get isTerminal() {
+    return process.stderr.isTTY === true;
+  },
+  write: (text) => void process.stderr.write(text),
+};
+
 const eraseLineSequence = "\r\u001b[K";
 
 export class StatusLine {
-  private isShown = false;
+  private shown: string | undefined;
+
+  constructor(private readonly output: Output = standardError) {}
 
   /** Replaces the line's text. */
   show(text: string): void {
-    if (!process.stderr.isTTY) return;
-    process.stderr.write(eraseLineSequence + text);
-    this.isShown = true;
+    const line = this.output.fit?.(text) ?? text;
+    if (!this.output.isTerminal || line === this.shown) return;
+    this.output.write(eraseLineSequence + line);
+    this.shown = line;
   }
 
   clear(): void {
-    if (this.isShown) process.stderr.write(eraseLineSequence);
-    this.isShown = false;
+    if (this.shown !== undefined) this.output.write(eraseLineSequence);
+    this.shown = undefined;
   }
 }

@@ -9,7 +9,7 @@ import { nextMoves } from "../seeds/next-moves";
 import type { Prefix } from "../seeds/prefix";
 import { ScheduleReplayer } from "../seeds/replayer";
 import type { Move } from "../seeds/schedule";
-import { ScheduledRun } from "../seeds/shrunk-run";
+import { ScheduledRun } from "../seeds/scheduled-run";
 import type { Traced } from "../trace/replay";
 import type { NextStep, Outlook, Standing } from "./messages";
 

@@ -7,7 +7,7 @@ import { canonical } from "../model/data";
 import type { Prefix } from "../seeds/prefix";
 import { ScheduleReplayer } from "../seeds/replayer";
 import type { Move } from "../seeds/schedule";
-import type { ScheduledRun } from "../seeds/shrunk-run";
+import type { ScheduledRun } from "../seeds/scheduled-run";
 import { inOrderDeliveries, extendRun } from "./by-hand";
 import { differencesBetween } from "./difference";
 import type { Difference } from "./messages";

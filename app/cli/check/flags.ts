@@ -2,9 +2,9 @@
 import { resolve } from "node:path";
 import { InvalidArgumentError } from "commander";
 import { grading } from "distlab";
+import { counted } from "../../../lib/text/plural";
 import type { CheckContext } from "../context";
 import { UsageError } from "../errors";
-import { formatCount } from "../terminal";
 
 /** The flags as they were typed. */
 export interface TypedFlags {
@@ -60,7 +60,7 @@ export function resolveReplay(
   const check = replay.check ?? checks.findLastIndex((one) => one.stage === stage) + 1;
   if (check === 0) throw new UsageError(`--replay needs --stage, from 1 to ${stages.length}`);
   if (check > checks.length)
-    throw new UsageError(`--replay names check ${check}; ${id} has ${formatCount(checks.length, "check")}`);
+    throw new UsageError(`--replay names check ${check}; ${id} has ${counted(checks.length, "check")}`);
   return { check, seed: replay.seed };
 }
 

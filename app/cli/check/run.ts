@@ -1,11 +1,11 @@
 /** Checks one exercise for `distlab check`, and shows the progress meanwhile. */
 import { existsSync } from "node:fs";
 import { grading } from "distlab";
+import { StatusLine } from "../../../lib/text/status-line";
 import { answerOrStubPath, answerPath } from "../../work/disk/answers";
 import { learnersCores, openLearnersWork, type DiskCheckOptions } from "../../work/disk/grader";
 import { seedOffset, terminalStyles } from "../commands/exercise-arguments";
 import { courseFoldersOf, saveFailureReporter, type CheckContext } from "../context";
-import { StatusLine } from "../terminal";
 import { overrideFileOf, type Flags } from "./flags";
 
 const barWidth = 20;

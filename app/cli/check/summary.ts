@@ -1,6 +1,7 @@
 /** What `distlab check` prints below its reports: the main path with its total, and then the deeper exercises. */
 import type { grading } from "distlab";
-import { alignColumns, formatCount, type Writer } from "../terminal";
+import { counted } from "../../../lib/text/plural";
+import { alignColumns, type Writer } from "../terminal";
 import type { Flags } from "./flags";
 import type { Selection } from "./selection";
 
@@ -13,14 +14,14 @@ export const totalOf = (results: Results) => ({
 
 export function formatTotal(results: Results): string {
   const { score, maxScore } = totalOf(results);
-  return `${score} of ${formatCount(maxScore, "point")}`;
+  return `${score} of ${counted(maxScore, "point")}`;
 }
 
 /** One line, such as "Main path: 1 of 2 exercises passed, 11 of 21 points", once each main exercise has a result. */
 export function mainTotalLines({ ids, main }: Selection, results: Results, out: Writer): readonly string[] {
   const ofMain = results.filter(({ id }) => main?.ids.includes(id));
   if (ids.length === 1 || ofMain.length === 0 || ofMain.length !== main?.ids.length) return [];
-  const count = `${ofMain.filter(({ passed }) => passed).length} of ${formatCount(ofMain.length, "exercise")}`;
+  const count = `${ofMain.filter(({ passed }) => passed).length} of ${counted(ofMain.length, "exercise")}`;
   const points = ofMain.some(({ isQuick }) => isQuick) ? "and a lab's points need --thorough" : formatTotal(ofMain);
   return [out.style("bold", `${main.title}: ${count} passed, ${points}`)];
 }

@@ -3,7 +3,6 @@ import { createInterface } from "node:readline";
 import type { Interface } from "node:readline";
 import { parseCommand } from "../../cluster/commands";
 import type { Context } from "../context";
-import { truncate } from "../terminal";
 import type { Session } from "./session";
 
 const redrawIntervalMs = 500;
@@ -70,8 +69,7 @@ class InteractiveView {
     const { context, readline, session } = this;
     if (session.isOver) return;
     const table = await session.fetchStatusTable();
-    const width = context.out.width;
-    const screenLines = [...table, "", ...this.logLines].map((line) => `${truncate(line, width - 1)}\u001B[K\n`);
+    const screenLines = [...table, "", ...this.logLines].map((line) => `${context.out.fit(line)}\u001B[K\n`);
     context.out.write(`\u001B[H${screenLines.join("")}\u001B[J`);
     // Redraw the prompt with the partly typed line.
     readline.prompt(true);

@@ -2,11 +2,12 @@
 import type { Command } from "commander";
 import { mkdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
+import { messageOf } from "../../../lib/text/error-message";
+import { counted } from "../../../lib/text/plural";
 import { writeAtomically } from "../../work/disk/files";
 import { writeGeneratedFiles } from "../../work/disk/editable-generated-files";
 import type { Context } from "../context";
 import { CommandError, exitCodes } from "../errors";
-import { formatCount } from "../terminal";
 import { chapterSelectionHelp, resolveGradedIds, stageOption } from "./exercise-arguments";
 
 interface Flags {
@@ -48,8 +49,8 @@ async function writeAutograder(args: readonly string[], { out, stage }: Flags, c
     const notices = await writeGeneratedFiles(folder, new Map(scripts.map(({ name, bytes }) => [name, bytes])));
     for (const notice of notices) context.out.line(notice);
   } catch (error) {
-    throw new CommandError(error instanceof Error ? error.message : String(error));
+    throw new CommandError(messageOf(error));
   }
-  context.out.line(`${formatCount(ids.length, "exercise")}: ${out}`);
+  context.out.line(`${counted(ids.length, "exercise")}: ${out}`);
   return exitCodes.done;
 }

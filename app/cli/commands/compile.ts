@@ -2,6 +2,7 @@
 import { accessSync, constants, statSync } from "node:fs";
 import { basename } from "node:path";
 import type { Command } from "commander";
+import { counted } from "../../../lib/text/plural";
 import { waitForTimersCode } from "../../kernel/client/client";
 import { readCodeCells } from "../../kernel/compiler/cached-chapter";
 import { courseCacheFolder, tryOrUndefined } from "../../kernel/compiler/cell-cache";
@@ -10,7 +11,6 @@ import type { Context } from "../context";
 import { CommandError } from "../errors";
 import { allNotebooks } from "../run/notebooks";
 import { Progress } from "../run/progress";
-import { formatCount } from "../terminal";
 
 export function define(command: Command, context: Context): void {
   command
@@ -59,5 +59,5 @@ async function compile({ root, out, error }: Context): Promise<void> {
     if (cellCount < cellCounts[index]!)
       out.line(`${basename(paths[index]!)} is stored only in part. Code cell ${cellCount + 1} ${obstacle}`);
   }
-  out.line(`${formatCount(total, "compiled cell")} in ${courseCacheFolder(root)}`);
+  out.line(`${counted(total, "compiled cell")} in ${courseCacheFolder(root)}`);
 }

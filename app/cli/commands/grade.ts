@@ -3,6 +3,8 @@ import type { Command } from "commander";
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { grading } from "distlab";
+import { messageOf } from "../../../lib/text/error-message";
+import { counted } from "../../../lib/text/plural";
 import { usableCores } from "../../course/cpu-count";
 import type { Batch } from "../../grade/batch";
 import { pointsText, problemsOf, withoutPictures } from "../../grade/reports/formats";
@@ -10,7 +12,7 @@ import { allRemarks, remarkLines } from "../../grade/reports/teacher-remarks";
 import type { Context } from "../context";
 import type { TeacherInputs } from "../../grade/roster/teacher-inputs";
 import { CommandError, exitCodes, UsageError } from "../errors";
-import { formatCount, formatDuration } from "../terminal";
+import { formatDuration } from "../terminal";
 import { chapterSelectionHelp, resolveGradedIds, stageOption, warnOfUnreadableHeaders } from "./exercise-arguments";
 import { readTeacherInputs } from "./teacher-inputs";
 import type { TeachersFlags } from "./teacher-inputs";
@@ -173,14 +175,14 @@ async function gradeAndWriteReports(
     });
     return { ...batch, remarks: [...batch.remarks, ...remarks] };
   } catch (error) {
-    throw new CommandError(error instanceof Error ? error.message : String(error));
+    throw new CommandError(messageOf(error));
   }
 }
 
 function unassignedRemarks(file: string, nameCount: number): readonly string[] {
   if (nameCount === 0) return [];
   return [
-    `${file} lists ${formatCount(nameCount, "name")} that could not be assigned. Write behind each ` +
+    `${file} lists ${counted(nameCount, "name")} that could not be assigned. Write behind each ` +
       "what it is (a learner, an exercise, or nobody), and grade again with --resume",
   ];
 }
@@ -188,7 +190,7 @@ function unassignedRemarks(file: string, nameCount: number): readonly string[] {
 function formatProgress(gradedCount: number, total: number, result: grading.SubmissionResult): string {
   const { learner } = result;
   const [problem, ...otherProblems] = problemsOf(result);
-  const othersNote = otherProblems.length === 0 ? "" : `, and ${formatCount(otherProblems.length, "problem")} more`;
+  const othersNote = otherProblems.length === 0 ? "" : `, and ${counted(otherProblems.length, "problem")} more`;
   const problemNote = problem === undefined ? "" : `  (${problem}${othersNote})`;
   return `${String(gradedCount).padStart(String(total).length)}/${total}  ${learner}  ${pointsText(result)}${problemNote}`;
 }
@@ -212,9 +214,7 @@ function printSummary(
   ).length;
   const totalCount = gradedCount + ungradedCount;
   const countText =
-    ungradedCount === 0
-      ? formatCount(totalCount, "submission")
-      : `${gradedCount} of ${formatCount(totalCount, "submission")}`;
+    ungradedCount === 0 ? counted(totalCount, "submission") : `${gradedCount} of ${counted(totalCount, "submission")}`;
   out.line(`${countText} graded in ${formatDuration(milliseconds)}; reports are in ${flags.out}`);
   out.line(`Sandbox: ${sandbox.level}: ${sandbox.description}.`);
   const lines = remarkLines(allRemarks(remarks, results));

@@ -3,11 +3,12 @@ import { Option } from "commander";
 import type { Command } from "commander";
 import { basename, dirname, resolve } from "node:path";
 import { grading } from "distlab";
+import { messageOf } from "../../../lib/text/error-message";
+import { counted } from "../../../lib/text/plural";
 import { replaceFile } from "../../work/disk/safe-overwrite";
 import type { GradescopeOptions } from "../../grade/portable/gradescope";
 import type { Context } from "../context";
 import { CommandError, exitCodes } from "../errors";
-import { formatCount } from "../terminal";
 import { chapterSelectionHelp, resolveGradedIds, stageOption } from "./exercise-arguments";
 
 interface Flags extends GradescopeOptions {
@@ -62,13 +63,13 @@ async function writeAutograder(
       (sum, id) => sum + grading.pointsOf(grading.upToStage(grading.loadExercise(context.root, id), stage)),
       0,
     );
-    context.out.line(`${formatCount(ids.length, "exercise")}, ${formatCount(points, "point")}: ${out} (${size})`);
+    context.out.line(`${counted(ids.length, "exercise")}, ${counted(points, "point")}: ${out} (${size})`);
     const minutes = ids.some((id) => grading.loadExercise(context.root, id).stages !== undefined) ? 40 : 20;
     context.out.line(
       `In the assignment's settings, choose at least 1.5 GB of memory and a timeout of ${minutes} minutes.`,
     );
   } catch (error) {
-    throw new CommandError(error instanceof Error ? error.message : String(error));
+    throw new CommandError(messageOf(error));
   }
   return exitCodes.done;
 }

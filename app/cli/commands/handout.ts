@@ -1,9 +1,10 @@
 /** `distlab handout`: writes a copy of the course without solutions, for a class that is graded. */
 import type { Command } from "commander";
 import { resolve } from "node:path";
+import { messageOf } from "../../../lib/text/error-message";
+import { counted } from "../../../lib/text/plural";
 import type { Context } from "../context";
 import { CommandError, exitCodes } from "../errors";
-import { formatCount } from "../terminal";
 
 interface Flags {
   /** The folder to write the copy to. */
@@ -64,7 +65,7 @@ async function createHandout(
     const changed = added.length + updated.length + removed.length;
     const solutions = releases.size === 0 ? "solutions" : "unreleased solutions";
     terminal.line(
-      `${formatCount(changed, "file")} ${isDryRun ? "would be " : ""}updated in ${out}, without ${solutions}, known mistakes or git history.`,
+      `${counted(changed, "file")} ${isDryRun ? "would be " : ""}updated in ${out}, without ${solutions}, known mistakes or git history.`,
     );
     for (const [id, stage] of releases)
       terminal.line(
@@ -77,6 +78,6 @@ async function createHandout(
     );
     return exitCodes.done;
   } catch (error) {
-    throw new CommandError(error instanceof Error ? error.message : String(error));
+    throw new CommandError(messageOf(error));
   }
 }

@@ -2,12 +2,12 @@
 import { realpathSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { Command } from "commander";
+import { counted } from "../../../lib/text/plural";
 import { isSamePath } from "../../course/same-path";
 import type { ImportReport } from "../../work/disk/import-work";
 import { courseFoldersOf, displayPath } from "../context";
 import type { Context } from "../context";
 import { UsageError } from "../errors";
-import { formatCount } from "../terminal";
 
 const helpFooter = `
 Brings over your answers, edited and run chapters, notebooks of your own, written cases,
@@ -68,12 +68,12 @@ function printSummary(
   const answers = files.filter((path) => /^exercises\/[^/]+\/[^/]+\.ts$/.test(path));
   const otherFiles = files.filter((path) => !answers.includes(path));
   const formatList = (noun: string, paths: readonly string[]): string[] =>
-    paths.length === 0 ? [] : [formatCount(paths.length, noun), ...paths.map((path) => `  ${path}`)];
+    paths.length === 0 ? [] : [counted(paths.length, noun), ...paths.map((path) => `  ${path}`)];
   const lines = [
     ...formatList("answer", answers),
     ...formatList(
       "chapter",
-      chapters.map(({ path, edited }) => `${path}${edited === 0 ? "" : `  (${formatCount(edited, "cell")} edited)`}`),
+      chapters.map(({ path, edited }) => `${path}${edited === 0 ? "" : `  (${counted(edited, "cell")} edited)`}`),
     ),
     ...formatList("other file", otherFiles),
   ];
@@ -85,10 +85,10 @@ function printSummary(
   for (const path of unreadable) error.line(`${join(folder, path)} is damaged and was left out`);
   const { ran: cellsRun, predictions, exercises, practice } = importedRecords;
   const records = [
-    ...(cellsRun > 0 ? [`${formatCount(cellsRun, "cell")} run`] : []),
-    ...(predictions > 0 ? [formatCount(predictions, "prediction")] : []),
-    ...(practice > 0 ? [formatCount(practice, "practice answer")] : []),
-    ...(exercises > 0 ? [`points of ${formatCount(exercises, "exercise")}`] : []),
+    ...(cellsRun > 0 ? [`${counted(cellsRun, "cell")} run`] : []),
+    ...(predictions > 0 ? [counted(predictions, "prediction")] : []),
+    ...(practice > 0 ? [counted(practice, "practice answer")] : []),
+    ...(exercises > 0 ? [`points of ${counted(exercises, "exercise")}`] : []),
   ];
   if (records.length > 0) out.line(`Progress: ${records.join(", ")}`);
   if (leftBehind.length > 0)

@@ -1,5 +1,6 @@
 /** `distlab jupyter`: installs or removes the course's Jupyter kernelspec. */
 import type { Command } from "commander";
+import { messageOf } from "../../../lib/text/error-message";
 import type { KernelspecOptions, KernelspecResult } from "../../kernel/kernelspec";
 import type { Context } from "../context";
 import { CommandError } from "../errors";
@@ -39,6 +40,6 @@ async function changeKernelspec(action: "install" | "remove", { dir }: Flags, co
   try {
     for (const message of run(dir === undefined ? {} : { dir }).messages) context.out.line(message);
   } catch (error) {
-    throw new CommandError(error instanceof Error ? error.message : String(error));
+    throw new CommandError(messageOf(error));
   }
 }

@@ -1,5 +1,6 @@
 /** `distlab list`: the chapters, the main path through each, and the learner's progress. */
 import type { Command } from "commander";
+import { counted } from "../../../lib/text/plural";
 import { formatCompletion, chapterCompletionOf, chapterPointsOf, withMainTasks } from "../../course/completion";
 import type { LabOffer } from "../../course/api-types";
 import { CourseReader } from "../../course/read-contents";
@@ -8,7 +9,7 @@ import { labOf, labOffersAfter } from "../../course/suggested-lab-stages";
 import { formatChapterDuration } from "../../course/reading-order";
 import { courseFoldersOf } from "../context";
 import type { Context } from "../context";
-import { alignColumns, formatCount } from "../terminal";
+import { alignColumns } from "../terminal";
 import { readStanding, type ChapterStanding, type Standing } from "./learner-position";
 
 const helpFooter = `
@@ -51,7 +52,7 @@ async function listChapters(json: boolean, context: Context): Promise<void> {
 
 function describeExercise({ points, best, minutes }: ChapterStanding["exercises"][number]): string {
   if (points === null) return "";
-  const score = `${best > 0 ? `${best} of ` : ""}${formatCount(points, "point")}`;
+  const score = `${best > 0 ? `${best} of ` : ""}${counted(points, "point")}`;
   return minutes === undefined ? score : `${score}, ${minutes} min`;
 }
 
@@ -81,13 +82,13 @@ function chapterRow(chapter: ChapterStanding, isStarted: boolean, { out }: Conte
   const completion = chapterCompletionOf(chapter);
   const { earned, total } = chapterPointsOf(chapter);
   const number = isUserNotebook ? "" : (/^\d+/.exec(name)?.[0] ?? "");
-  const pointsText = `${earned > 0 ? `${earned} of ` : ""}${formatCount(total, "point")}`;
-  const exercisesText = total === 0 ? "" : `${formatCount(completion.exercises, "main exercise")}, ${pointsText}`;
+  const pointsText = `${earned > 0 ? `${earned} of ` : ""}${counted(total, "point")}`;
+  const exercisesText = total === 0 ? "" : `${counted(completion.exercises, "main exercise")}, ${pointsText}`;
   const hasTasks = completion.exercises + completion.predictions > 0;
   const progressText = hasTasks ? formatCompletion(completion, isStarted) : "not begun";
   const openPredictions = completion.predictions - completion.answered;
   const hasOnlyPredictionsLeft = !completion.done && total > 0 && earned === total;
-  const remainder = hasOnlyPredictionsLeft ? `, ${formatCount(openPredictions, "prediction")} left` : "";
+  const remainder = hasOnlyPredictionsLeft ? `, ${counted(openPredictions, "prediction")} left` : "";
   return [
     completion.done ? out.style("green", "✓") : progressText === "not begun" ? " " : out.style("cyan", "▸"),
     out.style("bold", number),

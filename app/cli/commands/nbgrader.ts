@@ -3,11 +3,11 @@ import type { Command } from "commander";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { counted } from "../../../lib/text/plural";
 import { writeGeneratedFiles } from "../../work/disk/editable-generated-files";
 import type { AssignmentExercise } from "../../grade/nbgrader-assignments";
 import type { Context } from "../context";
 import { exitCodes } from "../errors";
-import { formatCount } from "../terminal";
 import { chapterSelectionHelp, resolveGradedIds } from "./exercise-arguments";
 
 interface Flags {
@@ -45,9 +45,7 @@ async function writeAssignments(args: readonly string[], flags: Flags, context: 
     files.set(`source/${chapter}/${chapter}.ipynb`, assignmentNotebook(chapter, exercises));
   }
   const notices = await writeGeneratedFiles(out, files);
-  context.out.line(
-    `${formatCount(ids.length, "exercise")} in ${formatCount(byChapter.size, "assignment")}: ${flags.out}`,
-  );
+  context.out.line(`${counted(ids.length, "exercise")} in ${counted(byChapter.size, "assignment")}: ${flags.out}`);
   for (const notice of notices) context.out.line(`  ${notice}`);
   return exitCodes.done;
 }

@@ -3,12 +3,12 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import type { Command } from "commander";
 import { problems } from "distlab";
+import { counted } from "../../../lib/text/plural";
 import { homepageOf } from "../../course/published-url";
 import { sheetFiles } from "../../grade/problem-sheets";
 import { readIfPresent } from "../../work/disk/files";
 import type { Context } from "../context";
 import { CommandError, UsageError } from "../errors";
-import { formatCount } from "../terminal";
 import { loadRoster } from "./teacher-inputs";
 
 interface Flags {
@@ -59,7 +59,7 @@ async function writeSheets(ids: readonly string[], flags: Flags, { cwd, root, ou
     (sum, id) => sum + problems.roundLengthOf(problems.complaintOf(id) ?? problems.kindOf(id)),
     0,
   );
-  const contents = `${formatCount(people.length, "sheet")} of ${perSheet} problems`;
+  const contents = `${counted(people.length, "sheet")} of ${perSheet} problems`;
   if (people.length * perSheet > maxProblems)
     throw new UsageError(
       `${contents} are more than ${maxProblems} problems`,
@@ -83,5 +83,5 @@ async function writeSheets(ids: readonly string[], flags: Flags, { cwd, root, ou
   out.line(
     `Wrote ${contents} to ${join(flags.out, "sheets.html")}, and the answers to ${join(flags.out, "key.html")}.`,
   );
-  out.line(`Each sheet has ${formatCount(printed.pageCount, "page")}. Print on A4 or US Letter, on one side or both.`);
+  out.line(`Each sheet has ${counted(printed.pageCount, "page")}. Print on A4 or US Letter, on one side or both.`);
 }

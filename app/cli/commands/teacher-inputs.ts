@@ -1,6 +1,7 @@
 /** Reads the teacher's inputs to `distlab grade`: roster, groups, deadline, manual marks and corrections. */
 import { readFile } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
+import { messageOf } from "../../../lib/text/error-message";
 import type { Extension, TeacherInputs } from "../../grade/roster/teacher-inputs";
 import type { Roster } from "../../grade/roster/people";
 import type { Context } from "../context";
@@ -53,8 +54,6 @@ export async function readTeacherInputs(flags: TeachersFlags, { cwd, root }: Con
     throw new UsageError(messageOf(error));
   }
 }
-
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** Reads the roster. Groups come from `--groups` if given, otherwise from the roster. */
 export async function loadRoster(

@@ -1,10 +1,11 @@
 /** `distlab doctor`: runs all checks of the machine, and prints a table. */
+import { StatusLine } from "../../../lib/text/status-line";
 import { defaultPort } from "../../server/options";
 import { workingFolder } from "../../course/folders";
 import { courseFoldersOf } from "../context";
 import type { Context } from "../context";
 import { exitCodes } from "../errors";
-import { alignColumns, StatusLine } from "../terminal";
+import { alignColumns } from "../terminal";
 import type { Writer } from "../terminal";
 import type { Finding, FindingStatus } from "./findings";
 import { localMachine } from "./system-access";

@@ -1,5 +1,6 @@
 /** `distlab doctor`'s checks of requirements: Node, packages, the build, writable folders, a port and the kernel. */
 import { join } from "node:path";
+import { messageOf } from "../../../lib/text/error-message";
 import type { Kernel } from "../context";
 import { formatDuration } from "../terminal";
 import { okFinding, missingFinding } from "./findings";
@@ -124,7 +125,7 @@ export async function checkKernel(start: () => Promise<Kernel>, remedy: string):
     }
     return missingFinding("kernel", `1 + 1 gave ${outputJson}`, remedy);
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = messageOf(error);
     return missingFinding("kernel", reason.split("\n")[0] ?? reason, remedy);
   } finally {
     await kernel?.shutdown();

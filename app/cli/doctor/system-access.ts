@@ -3,6 +3,7 @@ import { spawnSync } from "node:child_process";
 import { accessSync, constants, existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { delimiter, join } from "node:path";
+import { messageOf } from "../../../lib/text/error-message";
 import type { BubblewrapProbe } from "../../grade/diagnose-bubblewrap";
 import { probeBubblewrap } from "../../grade/sandbox";
 import type { Environment } from "../terminal";
@@ -83,7 +84,7 @@ function whyUnwritable(folder: string): string | undefined {
     rmSync(probe);
     return undefined;
   } catch (error) {
-    return error instanceof Error ? error.message : String(error);
+    return messageOf(error);
   }
 }
 

@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { basename, isAbsolute, join, relative, resolve, sep } from "node:path";
+import { messageOf } from "../../../lib/text/error-message";
 import { decodeUtf8 } from "../../work/disk/encoding";
 import { digest, writeAtomically } from "../../work/disk/files";
 import { courseMetadataOf } from "../../notebook/json";
@@ -79,7 +80,7 @@ export async function readNotebook(path: string, root: string, copy: string | nu
     const text = decodeUtf8(await readFile(copy ?? path));
     return { path: copy ?? path, name, notebook: parseNotebook(text), digest: digest(text) };
   } catch (error) {
-    const readError = error instanceof Error ? error.message : String(error);
+    const readError = messageOf(error);
     return { path: copy ?? path, name, notebook: emptyNotebook, digest: "", readError };
   }
 }

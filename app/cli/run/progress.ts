@@ -1,5 +1,7 @@
 /** The progress bar of `distlab run`, shown only on a terminal. */
-import { formatProgressBar, formatCount, StatusLine } from "../terminal";
+import { StatusLine } from "../../../lib/text/status-line";
+import { counted } from "../../../lib/text/plural";
+import { formatProgressBar } from "../terminal";
 import type { Writer } from "../terminal";
 
 interface RunningNotebook {
@@ -56,7 +58,7 @@ export class Progress {
     const names = [...this.#running.values()].map(({ name, cellId }) => `${shortName(name)} ${cellId}`.trim());
     const fraction = total === 0 ? 0 : doneCells / total;
     this.#statusLine.show(
-      `${formatProgressBar(fraction)} ${doneCells} of ${formatCount(total, "cell")} · ${time} · ${names.join(" · ")}`,
+      `${formatProgressBar(fraction)} ${doneCells} of ${counted(total, "cell")} · ${time} · ${names.join(" · ")}`,
     );
   }
 }

@@ -1,10 +1,11 @@
 /** Formats the report of `distlab run`: one line for a notebook that passed, and details for one that failed. */
 import { stripVTControlCharacters } from "node:util";
+import { counted } from "../../../lib/text/plural";
 import { multilineText } from "../../notebook/canonical";
 import { describeDifference } from "../../notebook/compare-outputs";
 import { cellOutputText } from "../../notebook/output-text";
 import type { CellReport, NotebookReport } from "../../notebook/run";
-import { formatCount, formatDuration } from "../terminal";
+import { formatDuration } from "../terminal";
 import type { Writer } from "../terminal";
 import { countCodeCells, isOk } from "./result";
 import type { RunResult } from "./result";
@@ -21,7 +22,7 @@ export function describeResult(result: RunResult, writer: Writer): string {
   const ok = isOk(result);
   const mark = ok ? writer.style("green", "✓") : writer.style("red", "✗");
   const name = writer.style("bold", file.name);
-  const cells = formatCount(countCodeCells(file.notebook), "cell");
+  const cells = counted(countCodeCells(file.notebook), "cell");
   const writeNote = written === undefined ? "" : written ? " · written" : " · unchanged";
   const heading = `${mark} ${name}  ${writer.style("dim", `${cells}, ${formatDuration(result.milliseconds)}${writeNote}`)}`;
   if (ok) return heading;
@@ -40,7 +41,7 @@ function describeReport(report: NotebookReport, writer: Writer): string[] {
   if (others.length > 0) lines.push(`  also different: ${others.map((cell) => cellLabel(cell)).join(", ")}`);
   for (const cell of failedCells) lines.push(...describeFailure(cell, writer));
   if (skippedCount > 0)
-    lines.push(`  ${formatCount(skippedCount, "cell")} after it ${skippedCount === 1 ? "was" : "were"} not run`);
+    lines.push(`  ${counted(skippedCount, "cell")} after it ${skippedCount === 1 ? "was" : "were"} not run`);
   return lines;
 }
 
@@ -105,6 +106,6 @@ const indent = (line: string): string => (line === "" ? "" : `    ${line}`);
 export function formatSummary(results: readonly RunResult[], writer: Writer): string {
   const passedCount = results.filter(isOk).length;
   const failedCount = results.length - passedCount;
-  const message = `${formatCount(passedCount, "notebook")} ok${failedCount > 0 ? `, ${failedCount} not` : ""}`;
+  const message = `${counted(passedCount, "notebook")} ok${failedCount > 0 ? `, ${failedCount} not` : ""}`;
   return writer.style(failedCount > 0 ? "red" : "green", message);
 }

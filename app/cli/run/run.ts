@@ -1,5 +1,6 @@
 /** Runs the notebooks of `distlab run` in parallel, each in its own kernel, and prints the results. */
 import { basename, dirname, join } from "node:path";
+import { messageOf } from "../../../lib/text/error-message";
 import { usableCores } from "../../course/cpu-count";
 import { ChapterCopies } from "../../work/disk/chapter-copies";
 import { notebookWorkingFolder, workingFolder } from "../../course/folders";
@@ -139,7 +140,7 @@ class NotebookBatch {
       const writeResult = this.flags.write === true ? await this.#write(file, report) : {};
       return { file, report, ...writeResult, milliseconds: elapsedMs() };
     } catch (error) {
-      return { file, errorMessage: error instanceof Error ? error.message : String(error), milliseconds: elapsedMs() };
+      return { file, errorMessage: messageOf(error), milliseconds: elapsedMs() };
     } finally {
       this.#progress.markFinished(index);
       await kernel?.shutdown();
@@ -174,7 +175,7 @@ class NotebookBatch {
     try {
       return { written: await writeNotebook(file, updatedNotebook) };
     } catch (error) {
-      return { errorMessage: error instanceof Error ? error.message : String(error) };
+      return { errorMessage: messageOf(error) };
     }
   }
 }

@@ -2,9 +2,9 @@
 import { createHash } from "node:crypto";
 import { copyFile, mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { basename, extname, join, resolve } from "node:path";
+import { counted } from "../../../lib/text/plural";
 import type { Context } from "../context";
 import { CommandError } from "../errors";
-import { formatCount } from "../terminal";
 import { contentsOfFolder } from "../../course/empty-folder";
 import { failurePageName, galleryId, isNumberedChapter, isShortAnswer, onCallId } from "../../course/notebook-ids";
 import type { Releases } from "../../course/released-solutions";
@@ -214,8 +214,8 @@ export async function writeSite(
 /** Describes the notebooks with these ids, as in "20 chapters, 3 short answers and the gallery". */
 export function describeContents(ids: readonly string[]): string {
   const phrases = [
-    formatCount(ids.filter(isNumberedChapter).length, "chapter"),
-    formatCount(ids.filter(isShortAnswer).length, "short answer"),
+    counted(ids.filter(isNumberedChapter).length, "chapter"),
+    counted(ids.filter(isShortAnswer).length, "short answer"),
     ...(ids.includes(onCallId) ? ["the incidents"] : []),
     ...(ids.includes(galleryId) ? ["the gallery"] : []),
   ].filter((part) => !part.startsWith("0 "));

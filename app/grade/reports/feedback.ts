@@ -1,4 +1,5 @@
 /** A learner's feedback, as Markdown and HTML. */
+import { plural } from "../../../lib/text/plural";
 import { predictionVerdict } from "../../../lib/grade/feedback/select-report-parts";
 import type { CheckResult, ExerciseResult, SubmissionResult } from "../../../lib/grade/result";
 import { isUnchecked } from "../../../lib/grade/stages";
@@ -82,7 +83,7 @@ const replayIntro = "To replay it in a notebook cell:";
 /** Lines about lateness, manual points and the teacher's comment. */
 function teacherNotes({ late, byHand, score, maxScore }: SubmissionResult): readonly string[] {
   const { points, comment } = byHand ?? { points: 0, comment: "" };
-  const total = `Total with ${points} ${Math.abs(points) === 1 ? "point" : "points"} from your teacher: ${totalOf({ score, ...(byHand && { byHand }) })} of ${maxScore}.`;
+  const total = `Total with ${points} ${plural(Math.abs(points), "point")} from your teacher: ${totalOf({ score, ...(byHand && { byHand }) })} of ${maxScore}.`;
   return [
     ...(late === undefined ? [] : [late === "yes" ? "Handed in late." : `Handed in ${late} after the deadline.`]),
     ...(points === 0 ? [] : [total]),

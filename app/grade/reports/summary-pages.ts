@@ -2,6 +2,7 @@
  * Renders the teacher's summary of a graded class as Markdown and as HTML. For each exercise, `handedIn` counts the
  * answers, `mistakes` lists who made each known mistake, and `frequent` has those to discuss in class.
  */
+import { counted } from "../../../lib/text/plural";
 import { cutInTheMiddle } from "../../../lib/grade/feedback/explain";
 import { escapeXml } from "../../course/escape-xml";
 import { fencedCodeBlock, htmlPage, escapeMarkdown } from "./markup";
@@ -13,9 +14,7 @@ import type { ClassSummary } from "./summary";
 const incompleteWarning = ({ ungraded = [] }: ClassSummary): readonly string[] =>
   ungraded.length === 0
     ? []
-    : [
-        `Incomplete: grading was interrupted. Not graded yet: ${ungraded.length} submission${ungraded.length === 1 ? "" : "s"}.`,
-      ];
+    : [`Incomplete: grading was interrupted. Not graded yet: ${counted(ungraded.length, "submission")}.`];
 
 type ExerciseSummary = ClassSummary["exercises"][number];
 
@@ -40,7 +39,7 @@ const textBar = (learners: number, total: number): string =>
 const htmlBar = (learners: number, total: number): string =>
   `<span class="bar" style="width:${Math.round((20 * learners) / total)}rem"></span>`;
 
-const formatAnswerCount = ({ length }: readonly string[]): string => `${length} answer${length === 1 ? "" : "s"}`;
+const formatAnswerCount = ({ length }: readonly string[]): string => counted(length, "answer");
 
 const formatPercent = (part: number, total: number): string =>
   total === 0 ? "–" : `${Math.round((100 * part) / total)}%`;

@@ -4,6 +4,7 @@
  */
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
+import { messageOf } from "../../../lib/text/error-message";
 import { readIfPresent } from "../../work/disk/files";
 import { addRows } from "./append-rows";
 import { readTable, remarksOnUnused, unusedPartsOf } from "./table";
@@ -91,7 +92,7 @@ export async function reloadMarks(
   try {
     return { marks: await allMarks(folder), remarks: await remarksOnFiles(folder) };
   } catch (error) {
-    const message = error instanceof Error ? error.message : String(error);
+    const message = messageOf(error);
     const advice = "The points that the file had before grading were used. Correct it, and grade again with --resume";
     return { marks: previousMarks, remarks: [`${message}. ${advice}`] };
   }

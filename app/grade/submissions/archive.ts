@@ -6,6 +6,7 @@ import type { Readable } from "node:stream";
 import PostalMime from "postal-mime";
 import { fromBufferPromise, getFileNameLowLevel, validateFileName } from "yauzl";
 import type { Entry, ZipFile } from "yauzl";
+import { messageOf } from "../../../lib/text/error-message";
 import { parseWorkFile } from "../../work/work-file";
 import { checkSizeLimit, Unreadable } from "./listing";
 import type { FolderEntry, FolderSource } from "./listing";
@@ -23,7 +24,7 @@ export async function archiveSource(bytes: Buffer): Promise<FolderSource> {
     if (pathError !== undefined) throw new Unreadable(pathError);
     return sourceOf(entries);
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = messageOf(error);
     const isUnknownFormat = /end of central directory|cut off|incorrect header|unexpected end/i.test(reason);
     throw new Unreadable(
       `was refused: ${isUnknownFormat ? "it is no .zip or .tar archive, or only a part of one" : reason}`,

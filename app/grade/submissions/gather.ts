@@ -1,4 +1,5 @@
 /** Reads one learner's submitted files, including archives and notebooks, and finds candidate answers in them. */
+import { messageOf } from "../../../lib/text/error-message";
 import { isSupportFile } from "../../course/exercises-folder";
 import { parseNotebook } from "../../notebook/nbformat";
 import { toUtf8 } from "../../work/disk/encoding";
@@ -221,7 +222,7 @@ function parseSubmittedNotebook(text: string): ReturnType<typeof parseNotebook> 
   try {
     return parseNotebook(text);
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = messageOf(error);
     throw new Unreadable(reason.replace(/^This is/, "is").replace(/\.$/, ""));
   }
 }

@@ -2,6 +2,7 @@
 import type { Dirent } from "node:fs";
 import { lstat, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { messageOf } from "../../../lib/text/error-message";
 import { errorCode } from "../../work/disk/files";
 import { stateFolder, copiesFolder } from "../../course/folders";
 import { fileKind } from "./names";
@@ -131,7 +132,7 @@ export function describeReadError(error: unknown): string {
   const code = errorCode(error);
   if (code === "EACCES" || code === "EPERM") return "may not be read by you (its permissions forbid it)";
   if (code === "ENOENT") return "cannot be found under its name, which is not UTF-8: rename it";
-  return `cannot be read (${error instanceof Error ? error.message : String(error)})`;
+  return `cannot be read (${messageOf(error)})`;
 }
 
 /** Reads a folder on disk. Symbolic links are not followed, since they could point to the teacher's private files. */

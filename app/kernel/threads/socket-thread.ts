@@ -6,6 +6,7 @@ import { randomUUID } from "node:crypto";
 import { writeSync } from "node:fs";
 import type { MessagePort } from "node:worker_threads";
 import { Publisher, Reply, Router } from "zeromq";
+import { messageOf } from "../../../lib/text/error-message";
 import { endpoint, kernelEncryption, readConnectionFile } from "../protocol/connection";
 import type { Connection } from "../protocol/connection";
 import { Interrupter } from "./interrupter";
@@ -213,7 +214,7 @@ export async function runSocketThread(options: SocketThreadOptions): Promise<voi
   try {
     await new SocketServer(options).start();
   } catch (error) {
-    writeSync(2, `distlab kernel: ${error instanceof Error ? error.message : String(error)}\n`);
+    writeSync(2, `distlab kernel: ${messageOf(error)}\n`);
     killOwnProcess();
   }
 }

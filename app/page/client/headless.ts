@@ -19,7 +19,7 @@ const kernel = new TabKernel(files, { typeErrors: "fail" });
 const messagesByCell = new Map<string, Message[]>();
 
 const headlessApi = {
-  /** Runs a cell. After `timeoutMs` the cell is interrupted, and the outcome is "late". */
+  /** Runs a cell. After `timeoutMs` the cell is interrupted, and the outcome is "timed out". */
   async run(id: string, code: string, timeoutMs: number | null): Promise<RunResult> {
     const messages: Message[] = [];
     messagesByCell.set(id, messages);
@@ -32,10 +32,10 @@ const headlessApi = {
     const onMessage = (message: Message): void => void messages.push(message);
     const { outcome } = await kernel.execute(code, id, onMessage, { controls: [], repeats: null });
     clearTimeout(timer);
-    return { outcome: hasTimedOut ? "late" : outcome, messages: messages.splice(0) };
+    return { outcome: hasTimedOut ? "timed out" : outcome, messages: messages.splice(0) };
   },
   /** Takes the messages that a cell has published since it ended. */
-  late: (id: string): readonly Message[] => messagesByCell.get(id)?.splice(0) ?? [],
+  takeLaterMessages: (id: string): readonly Message[] => messagesByCell.get(id)?.splice(0) ?? [],
 };
 
 export type HeadlessProgram = typeof headlessApi;

@@ -17,6 +17,7 @@ import type {
 import { ServerConnection } from "@jupyterlab/services/lib/serverconnection";
 import { startSession } from "@jupyterlab/services/lib/session/restapi";
 import { signal, type ReadonlySignal } from "@preact/signals";
+import { messageOf } from "../../../lib/text/error-message";
 import { warmUpTarget } from "../../kernel/protocol/comm-requests";
 import { toCodePointOffset, toUtf16Offset } from "../../kernel/protocol/positions";
 import type {
@@ -84,7 +85,7 @@ export class SocketKernel implements ChapterKernel {
         this.#state.value = { kind: "unreachable" };
         this.#scheduleWatchdog(null);
       } else {
-        this.#state.value = { kind: "failed", reason: error instanceof Error ? error.message : String(error) };
+        this.#state.value = { kind: "failed", reason: messageOf(error) };
       }
     }
   }

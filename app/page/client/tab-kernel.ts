@@ -4,6 +4,7 @@
  * dependencies.
  */
 import { signal, type ReadonlySignal } from "@preact/signals";
+import { messageOf } from "../../../lib/text/error-message";
 import { tookLonger } from "../../../lib/grade/processes/messages";
 import type {
   FromCellsWorker,
@@ -151,7 +152,7 @@ export class TabKernel implements ChapterKernel {
       this.#workerCount += 1;
       this.#state.value = { kind: "idle" };
     } catch (error) {
-      this.#state.value = { kind: "failed", reason: error instanceof Error ? error.message : String(error) };
+      this.#state.value = { kind: "failed", reason: messageOf(error) };
     }
   }
 
@@ -177,7 +178,7 @@ export class TabKernel implements ChapterKernel {
     try {
       message = { kind: "reply", requestId, reply: await this.#replyTo(request) };
     } catch (error) {
-      message = { kind: "reply", requestId, failure: error instanceof Error ? error.message : String(error) };
+      message = { kind: "reply", requestId, failure: messageOf(error) };
     }
     worker?.send(message);
   }
@@ -295,7 +296,7 @@ export class TabKernel implements ChapterKernel {
       worker.send(message);
     } catch (error) {
       if (this.#currentRun !== run) return;
-      const text = error instanceof Error ? error.message : String(error);
+      const text = messageOf(error);
       run.onMessage({ type: "error", content: { ename: "Error", evalue: text, traceback: [text] } });
       run.end("error");
     }

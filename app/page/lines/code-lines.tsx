@@ -7,6 +7,7 @@ import { typescriptLanguage } from "@codemirror/lang-javascript";
 import { highlightTree } from "@lezer/highlight";
 import { signal, type ReadonlySignal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
+import { counted } from "../../../lib/text/plural";
 import type { CodeFile, Hit } from "../../../lib/line-coverage/model";
 import { linesOf, type Line } from "../../../lib/line-coverage/hits-to-lines";
 import { codeHighlightStyle } from "../editor/theme";
@@ -63,7 +64,7 @@ export interface CodeViewProperties {
 export const hasRun = ({ sites }: Line, outcomes: CodeViewProperties["outcomes"]): boolean =>
   sites.some((site) => outcomes?.has(site));
 
-export const formatRunCount = (steps: number): string => `ran in ${steps} ${steps === 1 ? "step" : "steps"}`;
+export const formatRunCount = (steps: number): string => `ran in ${counted(steps, "step")}`;
 
 /**
  * Shows a condition's outcome in words, since ✓ and ✗ would read as right and wrong. A guard's name states the rule that

@@ -1,4 +1,5 @@
 /** Finds the lines of a cell that an error or a warning refers to, so that the editor can mark them. */
+import { messageOf } from "../../../lib/text/error-message";
 import { stripAnsi } from "../../notebook/ansi";
 import type { Output } from "../../notebook/notebook";
 
@@ -75,6 +76,5 @@ export function marksOf(outputs: readonly Output[], executionCount: number | nul
 
 /** An error's message without its final full stop, for use inside a sentence. */
 export function reasonOf(error: unknown): string {
-  const message = error instanceof Error ? error.message : String(error);
-  return message.replace(/\.$/, "");
+  return messageOf(error).replace(/\.$/, "");
 }

@@ -1,6 +1,7 @@
 /** A Vega or Vega-Lite chart. Vega is loaded on demand; until then the output's image or text is shown. */
 import type { ComponentChildren, JSX, RefObject } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { messageOf } from "../../../lib/text/error-message";
 import { isModuleLoadError } from "../client/connectivity";
 import { presenting } from "../state/navigation/presenting";
 import { theme } from "../theme";
@@ -84,7 +85,7 @@ export function Chart({
       else setStatus("drawn");
     };
     draw().catch((error: unknown) => {
-      if (!cancelled) setStatus({ errorMessage: error instanceof Error ? error.message : String(error) });
+      if (!cancelled) setStatus({ errorMessage: messageOf(error) });
       // Rethrow a failure to load Vega, so that the page's global handler shows its banner for missing scripts.
       if (isModuleLoadError(error)) throw error;
     });

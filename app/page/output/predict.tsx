@@ -5,6 +5,7 @@
 import { signal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
+import { messageOf } from "../../../lib/text/error-message";
 import { announce } from "../announcer";
 import * as course from "../client/course";
 import { readPrediction, currentChoiceText } from "../../notebook/prediction";
@@ -98,7 +99,7 @@ function QuestionForm({
       recordPrediction(savedPrediction);
       announce(formatAnnouncement(String(savedPrediction.answer), settlement));
     } catch (error) {
-      setErrorMessage(error instanceof Error ? error.message : String(error));
+      setErrorMessage(messageOf(error));
     }
   };
   const choose = (choice: string): void => {

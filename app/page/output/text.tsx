@@ -1,6 +1,7 @@
 /** A text output with ANSI colours. Long text shows only its beginning and end until the reader expands it. */
 import { useMemo, useState } from "preact/hooks";
 import type { JSX } from "preact";
+import { plural } from "../../../lib/text/plural";
 import { parseAnsi, type Span } from "../../notebook/ansi";
 import { clip } from "../../notebook/display";
 
@@ -46,7 +47,7 @@ export function TextOutput({ text, tone = "plain" }: { text: string; tone?: "pla
     <button type="button" class="quiet show-more" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
       {isExpanded
         ? "Show less"
-        : `Show all: ${numberFormat.format(clippedText.hidden)} more ${clippedText.hidden === 1 ? "line" : "lines"}`}
+        : `Show all: ${numberFormat.format(clippedText.hidden)} more ${plural(clippedText.hidden, "line")}`}
     </button>
   );
   if (isExpanded) {

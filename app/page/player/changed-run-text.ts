@@ -3,12 +3,12 @@
  * plays the run by hand, step by step, and `before` if there is an original run to compare with. `story` has one phrase
  * per change, such as "A crashes at 161 ms", and `next.standings` says whether each property holds.
  */
+import { counted } from "../../../lib/text/plural";
 import type { ChangedRun, Difference } from "../../../lib/what-if/messages";
 
 /** A changed run's title. A run played by hand usually gets a count of its choices instead of a question. */
 export function changedRunTitle({ story, changes, next, before }: ChangedRun): string {
-  if (next && (story.length !== 1 || !before))
-    return `Your run, ${story.length} ${story.length === 1 ? "choice" : "choices"}`;
+  if (next && (story.length !== 1 || !before)) return `Your run, ${counted(story.length, "choice")}`;
   return whatIfQuestion(story, changes);
 }
 

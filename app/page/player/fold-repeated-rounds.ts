@@ -2,6 +2,7 @@
  * Shortens a player's diagram: folds repeated rounds, such as heartbeats, into one horizontal band that shows their
  * message count and time span. State changes, faults and client operations stay visible. All functions are pure.
  */
+import { counted } from "../../../lib/text/plural";
 import type { PlayerModel, Step } from "../../../lib/draw/player/model";
 
 /** A range of steps to collapse into one. */
@@ -95,7 +96,7 @@ function bandLabelOf({ steps, time, layout }: PlayerModel, { first, last }: Fold
   const formatTime = (at: number): string => String(Math.round(at));
   const unit = time === "ms" ? " ms" : "";
   const period = `${time === "ms" ? "" : "steps "}${formatTime(steps[first]!.at)}–${formatTime(steps[last]!.at)}${unit}`;
-  return `${messages} ${messages === 1 ? "message" : "messages"} as before, ${period}`;
+  return `${counted(messages, "message")} as before, ${period}`;
 }
 
 export function foldRepetitions(model: PlayerModel, options: FoldOptions = {}): FoldedRun {

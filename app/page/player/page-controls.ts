@@ -2,6 +2,7 @@
  * Extends the library's player controls with landmarks on the slider (notable events, such as a crash or a new leader),
  * and a menu with speed, search and filters.
  */
+import { counted } from "../../../lib/text/plural";
 import type { StepMatches } from "../../../lib/draw/player/find";
 import type { Landmark, PlayerModel } from "../../../lib/draw/player/model";
 import { Controls, type Actions } from "../../../lib/draw/player/view/controls";
@@ -214,7 +215,7 @@ export class PageControls extends Controls {
     const { events, count } = this.matches!;
     const index = events.indexOf(this.actions.currentEvents().first);
     if (count === 0) return "No match";
-    return index >= 0 ? `Match ${index + 1} of ${count}` : `${count} ${count === 1 ? "match" : "matches"}`;
+    return index >= 0 ? `Match ${index + 1} of ${count}` : counted(count, "match", "matches");
   }
 
   private selectedLandmarks(): readonly Landmark[] {

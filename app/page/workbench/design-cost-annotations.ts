@@ -1,22 +1,33 @@
 /** The notes beside a design's lines: what each part costs, and how many calls each line makes in one second. */
+import { typescriptLanguage } from "@codemirror/lang-javascript";
 import type { SceneVerdict } from "../../../lib/design-judge/verdict";
 import { costsOf } from "../../../lib/service/price-list";
 import { amount } from "../../../lib/service/picture/words";
 import type { HighlightedStep, LineMark } from "./run-step-highlight";
 
-/** Marks the fields of `parts` that begin a line. */
+/** The line of each field of the constant `parts`, by the field's name. */
+function linesOfParts(source: string): ReadonlyMap<string, number> {
+  const textOf = ({ from, to }: { from: number; to: number }): string => source.slice(from, to);
+  const { topNode } = typescriptLanguage.parser.parse(source);
+  const parts = topNode
+    .getChildren("ExportDeclaration")
+    .flatMap((statement) => statement.getChildren("VariableDeclaration"))
+    .find((declaration) => declaration.getChildren("VariableDefinition").some((name) => textOf(name) === "parts"));
+  const fields = parts?.getChild("ObjectExpression")?.getChildren("Property") ?? [];
+  return new Map(
+    fields.map(({ from, firstChild }) => [
+      textOf(firstChild!).replaceAll(/["']/g, ""),
+      source.slice(0, from).split("\n").length,
+    ]),
+  );
+}
+
 function costMarks({ run }: SceneVerdict, source: string): readonly LineMark[] {
-  const lines = source.split("\n");
-  const start = lines.findIndex((line) => /^export const parts\b.*\{\s*$/.test(line));
-  const end = lines.findIndex((line, index) => index > start && line.startsWith("}"));
-  if (start < 0) return [];
-  const indent = /^\s*/.exec(lines[start + 1] ?? "")![0];
+  const lines = linesOfParts(source);
   return Object.entries(costsOf(run.parts)).flatMap(([part, euros]) => {
-    const isField = (line: string): boolean => line.replaceAll(/["']/g, "").startsWith(`${indent}${part}:`);
-    const index = lines.slice(start, end).findIndex(isField);
     const hasProxy = part === "web" && run.machines.some(({ id }) => id === "proxy");
     const label = `€${amount(euros)}${hasProxy ? " with the proxy" : ""}`;
-    return index < 0 ? [] : [{ line: start + index + 1, label, isFailure: false }];
+    return lines.has(part) ? [{ line: lines.get(part)!, label, isFailure: false }] : [];
   });
 }
 

@@ -1,5 +1,6 @@
 /** Runs an update under a journal, so that the next command finishes it if it is cut off. */
 import { join } from "node:path";
+import { messageOf } from "../../../lib/text/error-message";
 import { Checkout } from "../../course/git";
 import { removeTemporaryFiles } from "./files";
 import type { Say, UpdateResult } from "./update/apply";
@@ -55,7 +56,7 @@ async function finish(course: string, journal: Omit<Journal, "pid">, say: Say): 
 
 function unfinished(error: unknown): UpdateError {
   const remedy = error instanceof UpdateError ? `${error.remedy}\n` : "";
-  const message = error instanceof Error ? error.message : String(error);
+  const message = messageOf(error);
   return new UpdateError(`the update is not finished: ${message}`, `${remedy}The next distlab command tries again.`);
 }
 

@@ -1,5 +1,5 @@
 /** `prediction` defines an exercise in which the learner predicts an outcome. A wrong guess earns full points too. */
-import { isSameChoice } from "../../draw/units";
+import { isSameChoice } from "../../text/choices";
 import type { Answer } from "../realm/answer";
 import { counted } from "../../text/plural";
 import { example, expectTrue } from "./kinds";

@@ -1,4 +1,5 @@
 /** Runs an exercise's checks on an answer. The results are plain data. */
+import { messageOf } from "../../text/error-message";
 import { playerModel } from "../../draw/player";
 import { playerMimeType } from "../../draw/player/model";
 import { spaceTime } from "../../draw/space-time";
@@ -294,7 +295,7 @@ function runCheck(check: Check, answer: Answer, setting: Setting, isCalled: () =
       const isMutation = error.fault === "changed an argument";
       return { passed: false, message: error.message, ...(isMutation ? { hint: mutationHint } : {}) };
     }
-    const message = error instanceof Error ? error.message : String(error);
+    const message = messageOf(error);
     if (isTypeError(error)) {
       if (!isCalled()) return { ...checkErrorFeedback(check.name, error), passed: false };
       const hint = `${returnHint} JavaScript says: ${message}`;

@@ -2,6 +2,7 @@
  * Checks for exercises whose answer is a schedule: a list of moves, such as deliveries and crashes. The moves must be
  * possible, and must break a faulty protocol but not the correct one. A short schedule may earn more points.
  */
+import { messageOf } from "../../text/error-message";
 import type { Data } from "../../model/data";
 import { always } from "../../protocol";
 import { playSchedule } from "../../seeds";
@@ -237,7 +238,7 @@ function playOrExplain(options: SimulateOptions, moves: readonly Move[], exporte
   try {
     return playSchedule(options, { moves });
   } catch (error) {
-    const message = error instanceof Error ? error.message : String(error);
+    const message = messageOf(error);
     const moveListing = message.startsWith("schedule.moves[") ? impossibleCase(options, moves) : {};
     throw new Wrong({ message: message.replace("schedule.moves", exported), ...moveListing });
   }

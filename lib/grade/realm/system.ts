@@ -246,6 +246,7 @@ class NodeClient {
       if (reply.hasReadClock === true) this.clockOf(out);
       if (reply.remarks !== undefined) applyRemarks(reply.remarks, out as Diagnostics);
       if (reply.fault !== undefined) throw new Misstep(String(reply.fault).slice(0, 1000));
+      // The guest computes this patch from its `sentState`, which equals `history.state`.
       const state = detail === 0 ? null : applyPatch(history.state ?? null, reply.state, "state");
       const rejected = applyEffects(replyText, out, detail, this.peers);
       if (rejected) {

@@ -58,7 +58,7 @@ export class Director implements LabScript {
   /** The first violation that the script has reported. */
   complaint: Complaint | undefined;
   isDone = false;
-  /** Whether the run reached the situation that the script aims for. */
+  /** A script sets this once it has brought about the situation that it tests. */
   hasReached = false;
   /** The active faults. A link is written `A->B`. */
   private readonly cutsByLink = new Map<string, CutFault>();

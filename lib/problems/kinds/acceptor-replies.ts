@@ -1,4 +1,5 @@
 /** Which of a series of requests does a Paxos acceptor grant? (Lamport, "Paxos made simple", section 2.2.) */
+import { plural } from "../../text/plural";
 import { figure } from "../../draw/figure";
 import type { Figure } from "../../draw/figure/types";
 import { list } from "../../draw/words";
@@ -129,7 +130,7 @@ export const acceptorReplies: ProblemKind<Given> = {
   }),
   holds: rule(trueRule),
   claim: (_, choices, holds) =>
-    `The acceptor ${holds ? "grants" : "refuses"} ${choices.length === 1 ? "request" : "requests"} ${list(choices)}.`,
+    `The acceptor ${holds ? "grants" : "refuses"} ${plural(choices.length, "request")} ${list(choices)}.`,
   explain(given, name) {
     const index = names.indexOf(name);
     const request = given.requests[index]!;

@@ -1,4 +1,5 @@
 /** What does a Raft follower delete and gain when the leader repairs its log? (Ongaro and Ousterhout, section 5.3.) */
+import { plural } from "../../text/plural";
 import { figure } from "../../draw/figure";
 import type { Figure, Tone } from "../../draw/figure/types";
 import { list } from "../../draw/words";
@@ -135,7 +136,7 @@ export const logRepair: ProblemKind<Given> = {
     const parts = Object.entries({ delete: "deletes", copy: "copies" }).flatMap(([verb, does]) => {
       const indices = choices.filter((choice) => choice.startsWith(verb)).map((choice) => String(indexOf(choice)));
       if (indices.length === 0) return [];
-      return `${holds ? does : `does not ${verb}`} ${indices.length === 1 ? "entry" : "entries"} ${list(indices)}`;
+      return `${holds ? does : `does not ${verb}`} ${plural(indices.length, "entry", "entries")} ${list(indices)}`;
     });
     return `The follower ${parts.join(", and ")}.`;
   },

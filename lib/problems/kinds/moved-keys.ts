@@ -1,4 +1,5 @@
 /** Which keys does a machine get when it joins a hash ring? (Karger et al., "Consistent hashing and random trees", 1997.) */
+import { plural } from "../../text/plural";
 import { figure } from "../../draw/figure";
 import type { Figure } from "../../draw/figure/types";
 import { list } from "../../draw/words";
@@ -93,7 +94,7 @@ export const movedKeys: ProblemKind<Given> = {
   }),
   holds: rule(),
   claim: (_, keys, holds) =>
-    `${newcomer} ${holds ? "gets" : "does not get"} ${keys.length === 1 ? "key" : "keys"} ${list(keys)}.`,
+    `${newcomer} ${holds ? "gets" : "does not get"} ${plural(keys.length, "key")} ${list(keys)}.`,
   explain(given, key) {
     const met = walk(given, key);
     const before = holders(

@@ -4,11 +4,11 @@
  * The rule is exact because the other three logs are unknown. If they are empty, those servers elect either of the two
  * in any term, so votes rule nothing out. What remains is that one leader writes all entries of a term, in one run.
  */
+import { counted, plural } from "../../text/plural";
 import { figure } from "../../draw/figure";
 import type { Figure } from "../../draw/figure/types";
 import { list } from "../../draw/words";
 import type { Random } from "../../model/clients";
-import { counted } from "../../text/plural";
 import * as is from "../validators";
 import type { ProblemKind } from "../kind";
 import type { Log } from "../raft-logs";
@@ -170,7 +170,7 @@ export const possibleLogs: ProblemKind<Given> = {
     const why =
       terms.length === 0
         ? "It is the start of the leader’s log. The follower has not yet received any later entry."
-        : `It shares ${shared === 0 ? "no entry" : counted(shared, "entry", "entries")} with the leader. The follower may have written its other entries as the leader of ${terms.length === 1 ? "term" : "terms"} ${list(terms)}, without reaching any other server. The other three servers can then still elect the present leader.`;
+        : `It shares ${shared === 0 ? "no entry" : counted(shared, "entry", "entries")} with the leader. The follower may have written its other entries as the leader of ${plural(terms.length, "term")} ${list(terms)}, without reaching any other server. The other three servers can then still elect the present leader.`;
     return { title: `How ${name} arises`, why, figure: figureOfLog };
   },
 };

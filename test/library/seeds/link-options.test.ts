@@ -16,8 +16,8 @@ const twoNumbers = (gapMs: number): Protocol<{ got: number[] }, number, "second"
   onTimer: (_state, _timer, out) => out.send("B", 2),
 });
 
-const firstIsOne = always<{ got: number[] }>("1 comes first", (world) => (world.state("B").got[0] ?? 1) === 1);
-const nothingArrives = always<{ got: number[] }>("nothing arrives", (world) => world.state("B").got.length < 2);
+const firstIsOne = always<{ got: number[] }>("1 comes first", (world) => (world.state("B")!.got[0] ?? 1) === 1);
+const nothingArrives = always<{ got: number[] }>("nothing arrives", (world) => world.state("B")!.got.length < 2);
 
 const checked = (protocol: Protocol<{ got: number[] }, number, "second">, network: LinkOptions, property: object) =>
   checkSeeds({

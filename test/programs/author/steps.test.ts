@@ -65,7 +65,7 @@ test.each([text, stub])("an exercise that is retitled in %s has that title every
 test.each([
   ["Mine", "Yours"],
   ["2 phases", "A */ B"],
-])("the title %s is not replaced by the heading %s", async (title, heading) => {
+])("a stub titled %s under the heading %s is refused, and both are named", async (title, heading) => {
   const { create, edit, finish } = course();
   await create("--new-chapter", "--new-exercise", "2-phases");
   await edit(stub, "2 phases", title);
@@ -73,7 +73,7 @@ test.each([
   await expect(finish()).rejects.toThrow(`the title is "${title}", but the chapter's heading is "${heading}"`);
 });
 
-test("a new exercise replaces no file, cell or minutes, and a refusal creates nothing", async () => {
+test("--new-exercise refuses to overwrite a file or a cell, and keeps minutes that are already set", async () => {
   const { workspace, create, edit } = course();
   await workspace.write("solutions/30-x/a.ts", "mine");
   expect(await create("--new-chapter", "--new-exercise", "a")).toContain("solutions/30-x/a.ts exists");
@@ -95,21 +95,24 @@ test.each([text, notebook, stub])("a chapter is not finished if %s is saved duri
   expect((await finish()).problems).toEqual([]);
 });
 
-test.each(["20 euros", "10 euros"])("the command waits once for a sentence, and takes it in: %s", async (words) => {
-  const { workspace, create, edit, finish } = course();
-  await create("--new-chapter");
-  await edit(text, "a request,", "10 euros,");
-  await finish();
-  await edit(text, "10 Bob", "20 Bob");
-  const waitForCorrections = vi.fn<() => Promise<void>>(() => edit(text, "10 euros", words));
-  expect((await finish({ waitForCorrections })).problems).toEqual([]);
-  expect(waitForCorrections.mock.calls).toEqual([
-    [[expect.stringContaining("10 euros"), expect.stringContaining("20 Bob")]],
-  ]);
-  expect(workspace.read(notebook)).toContain(words);
-});
+test.each(["20 euros", "10 euros"])(
+  "if a number in the outputs changes, the command waits once for the author, and keeps the sentence: %s",
+  async (words) => {
+    const { workspace, create, edit, finish } = course();
+    await create("--new-chapter");
+    await edit(text, "a request,", "10 euros,");
+    await finish();
+    await edit(text, "10 Bob", "20 Bob");
+    const waitForCorrections = vi.fn<() => Promise<void>>(() => edit(text, "10 euros", words));
+    expect((await finish({ waitForCorrections })).problems).toEqual([]);
+    expect(waitForCorrections.mock.calls).toEqual([
+      [[expect.stringContaining("10 euros"), expect.stringContaining("20 Bob")]],
+    ]);
+    expect(workspace.read(notebook)).toContain(words);
+  },
+);
 
-test("a step in which no case ran has not passed", async () => {
+test("a test file that has no case for the chapter is reported as a problem", async () => {
   expect(await testProblems(course().workspace, { remedies: { "a.test.ts": "" }, pattern: "30-x" })).toEqual([
     "a.test.ts: no case ran. Add one whose name matches 30-x.",
   ]);
@@ -125,7 +128,7 @@ test("cells run again only if they have changed, or may read a data file", async
   expect(workspace.problemsOf).toHaveBeenCalledTimes(3);
 });
 
-test("a draft is unfinished until its text is in the notebook", async () => {
+test("a text file counts as an unfinished draft until the command has written its edits into the notebook", async () => {
   const { workspace, create, edit, finish } = course();
   const unfinished = () => unfinishedDrafts(workspace.root).map(({ id }) => id);
   await create("--new-chapter");

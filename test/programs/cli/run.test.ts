@@ -166,7 +166,7 @@ describe("what is reported", () => {
     const chapters = { "01-x": good };
     const seen = await commandLine({ chapters, terminal: true }).type("run", "01");
     expect(seen.error).toContain("] 1 of 2 cells · 0 s · 01-x two");
-    expect(seen.error.endsWith("\r\u001B[2K")).toBe(true);
+    expect(seen.error.endsWith("\r\u001B[K")).toBe(true);
     expect((await commandLine({ chapters }).type("run", "01")).error).toBe("");
   });
 

@@ -1,14 +1,7 @@
 /** The terminal's helpers: widths, columns, times, the line that is written over. */
 import { describe, expect, test } from "vitest";
-import {
-  formatProgressBar,
-  alignColumns,
-  formatCount,
-  formatDuration,
-  StatusLine,
-  truncate,
-  Writer,
-} from "../../../app/cli/terminal";
+import { StatusLine } from "../../../lib/text/status-line";
+import { formatProgressBar, alignColumns, formatDuration, Writer } from "../../../app/cli/terminal";
 import { TextSink } from "./fakes";
 
 test.each([
@@ -36,17 +29,10 @@ test("a bar is always as wide", () => {
   expect(formatProgressBar(0.5)).toBe("[██████████░░░░░░░░░░]");
 });
 
-test("truncate keeps short texts as they are and cuts by letters", () => {
-  expect(truncate("\u001B[1mabc\u001B[22m", 3)).toBe("\u001B[1mabc\u001B[22m");
-  expect(truncate("häschen", 4)).toBe("häs…");
-});
-
-test("counted says one or many", () => {
-  expect([formatCount(1, "cell"), formatCount(2, "cell"), formatCount(0, "cell")]).toEqual([
-    "1 cell",
-    "2 cells",
-    "0 cells",
-  ]);
+test("a text is shortened by its visible letters to fit the terminal", () => {
+  const writer = new Writer(new TextSink(true, 40), {});
+  const bold = `\u001B[1m${"a".repeat(39)}\u001B[22m`;
+  expect([writer.fit(bold), writer.fit("ä".repeat(40))]).toEqual([bold, `${"ä".repeat(38)}…`]);
 });
 
 describe("the status line", () => {
@@ -58,7 +44,7 @@ describe("the status line", () => {
     line.show("two");
     line.clear();
     line.clear();
-    expect(sink.text).toBe("\r\u001B[2Kone\r\u001B[2Ktwo\r\u001B[2K");
+    expect(sink.text).toBe("\r\u001B[Kone\r\u001B[Ktwo\r\u001B[K");
   });
 
   test("never wraps, also where the terminal says that it has no columns", () => {

@@ -1,4 +1,4 @@
-/** The future of a change is worked out while the reader points at it. */
+/** While the pointer rests on a change in the menu, the page already computes the run that would follow from it. */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { WhatIf } from "../../../app/page/state/running/what-if";
 import { player } from "../../../lib/draw/player";

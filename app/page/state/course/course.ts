@@ -3,6 +3,7 @@
  * home page, and updated locally in between.
  */
 import { computed, signal, type ReadonlySignal } from "@preact/signals";
+import { messageOf } from "../../../../lib/text/error-message";
 import { galleryId, isShortAnswer, onCallId } from "../../../course/notebook-ids";
 import { formatCompletion, chapterCompletionOf } from "../../../course/completion";
 import * as course from "../../client/course";
@@ -41,7 +42,7 @@ export async function loadCourse(): Promise<void> {
     setLoadedCourse(await course.loadMap());
     courseLoadError.value = null;
   } catch (error) {
-    courseLoadError.value = error instanceof Error ? error.message : String(error);
+    courseLoadError.value = messageOf(error);
   }
 }
 

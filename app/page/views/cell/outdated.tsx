@@ -1,6 +1,7 @@
 /** The note that says why a cell's result is out of date, and the toolbar's button that reruns such cells. */
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
+import { counted } from "../../../../lib/text/plural";
 import type { OutdatedReason } from "../../../notebook/dependencies/analysis";
 import type { OpenChapter } from "../../state/chapter/chapter";
 import { pushAnchor } from "../../state/navigation/route";
@@ -66,7 +67,7 @@ export function RunOutdatedButton({ chapter }: { chapter: OpenChapter }): JSX.El
       title="Run the cells whose results are older than your changes"
       onClick={guardDoubleClick("toolbar", "start", () => void chapter.runOutdated())}
     >
-      Update {count} {count === 1 ? "result" : "results"}
+      Update {counted(count, "result")}
     </button>
   );
 }

@@ -1,6 +1,7 @@
 /** The home page's list of the reader's own notebooks, and the form that creates one. */
 import type { JSX } from "preact";
 import { useRef, useState } from "preact/hooks";
+import { messageOf } from "../../../../lib/text/error-message";
 import { reasonOf } from "../../model/error-lines";
 import { ownNotebooksOf, currentCourse } from "../../state/course/course";
 import { deleteNotebook, createOwnNotebook } from "../../state/course/own-notebooks";
@@ -16,7 +17,7 @@ function NewNotebookForm(): JSX.Element {
     try {
       navigateTo(addressOf(await createOwnNotebook(newTitle)));
     } catch (error) {
-      setErrorMessage(error instanceof Error ? error.message : String(error));
+      setErrorMessage(messageOf(error));
     }
   };
   return (

@@ -1,6 +1,7 @@
 /** The end of "One evening": what the reader got right in its chapters, and what the review brings tomorrow. */
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { counted } from "../../../../lib/text/plural";
 import type { SettledPrediction } from "../../../course/api-types";
 import { eveningTour } from "../../../course/evening-tour";
 import type { DueQuestion } from "../../../course/spaced-repetition";
@@ -57,7 +58,7 @@ export function EveningResults(): JSX.Element | null {
           {right.length === 0 ? null : (
             <details>
               <summary>
-                {right.length} of {answered.length} {answered.length === 1 ? "prediction" : "predictions"}
+                {right.length} of {counted(answered.length, "prediction")}
               </summary>
               {right.map(({ id, question, answer }) => (
                 <p key={id}>

@@ -1,6 +1,7 @@
 /** The page of all questions that the course answers: each leads to its answer. */
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { counted } from "../../../../lib/text/plural";
 import { loadSearchEntries, type SearchIndexEntry } from "../../client/course";
 import { reasonOf } from "../../model/error-lines";
 import { countQuestions, filterQuestions, questionsBySubject, type Subject } from "../../model/question-index";
@@ -78,7 +79,7 @@ function FilterableQuestions({ questions }: { questions: ReturnType<typeof quest
         onInput={({ currentTarget }) => setQuery(currentTarget.value)}
       />
       <p class="soft" role="status">
-        {count === 0 ? "No question has all of these words." : `${count} ${count === 1 ? "question" : "questions"}`}
+        {count === 0 ? "No question has all of these words." : counted(count, "question")}
       </p>
       <SubjectList heading="Short answers" subjects={shortAnswers} isOpen />
       <SubjectList heading="Answered in the chapters" subjects={chapters} isOpen={isFiltered} />

@@ -1,6 +1,7 @@
 /** The presenter's notes window: a clock, the lesson plan, the steps, and the answers to the questions on screen. */
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { counted } from "../../../../lib/text/plural";
 import { endMinuteOf, lessonFor, minutesLate, partAfter, partAt, type LessonPart } from "../../model/lesson-plans";
 import { InlineMarkdown } from "../../output/inline-markdown";
 import { namespacedKey } from "../../state/storage/namespaced-key";
@@ -67,7 +68,7 @@ function useClock(): readonly [number, () => void] {
 
 /** Says how far the lesson is behind its plan. A negative delay means that it is ahead. */
 function Pace({ delayMinutes }: { delayMinutes: number }): JSX.Element {
-  const minutes = `${Math.abs(delayMinutes)} minute${Math.abs(delayMinutes) === 1 ? "" : "s"}`;
+  const minutes = counted(Math.abs(delayMinutes), "minute");
   return (
     <strong class={delayMinutes > 0 ? "bad" : ""}>
       {delayMinutes === 0 ? "On time" : `${minutes} ${delayMinutes > 0 ? "late" : "early"}`}

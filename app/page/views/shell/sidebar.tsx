@@ -1,5 +1,6 @@
 /** The side bar: the chapters, with the reader's progress. On a narrow screen it opens over the page. */
 import type { JSX } from "preact";
+import { counted } from "../../../../lib/text/plural";
 import { chapterPointsOf } from "../../../course/completion";
 import { galleryId, onCallId } from "../../../course/notebook-ids";
 import { useEffect, useRef } from "preact/hooks";
@@ -36,7 +37,7 @@ function EarnedPoints({ chapter }: { chapter: Chapter }): JSX.Element | null {
   return (
     <span class={fractionDone(chapter) === 1 ? "earned is-full" : "earned"}>
       <span aria-hidden="true">{earned} pt</span>
-      <span class="unseen">{`, ${earned} ${earned === 1 ? "point" : "points"},`}</span>
+      <span class="unseen">{`, ${counted(earned, "point")},`}</span>
     </span>
   );
 }

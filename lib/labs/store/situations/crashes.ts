@@ -1,8 +1,4 @@
-/**
- * Test scripts of the store lab that crash servers to expose state that was not saved, or saved too late. A script sets
- * `hasReached` once it has brought about the situation that it tests. `connect` partitions the servers into the given
- * groups (with none, it isolates each), and `linger` waits for a time scaled to the store's timeouts.
- */
+/** Test scripts of the store lab that crash servers to expose state that was not saved, or saved too late. */
 import type { NodeId } from "../../../protocol";
 import { healAndCheckLiveness } from "../liveness";
 import { kindOf } from "../director";

@@ -1,8 +1,4 @@
-/**
- * Test scripts of the store lab that expose subtle bugs in leader election. A script sets `hasReached` once it has
- * brought about the situation that it tests. `linger` and `paced` scale a duration to the store's timeouts. `connect`
- * partitions the servers into the given groups, and `ledger.leads` gives the epoch that a server leads, or null.
- */
+/** Test scripts of the store lab that expose subtle bugs in leader election. */
 import type { NodeId } from "../../../protocol";
 import { healAndCheckLiveness, deadlineMs } from "../liveness";
 import type { Director, Steps } from "../director";

@@ -1,10 +1,4 @@
-/**
- * Test scripts of the store lab that expose stale reads. A script sets `hasReached` once it has brought about the
- * situation that it tests. `connect` partitions the servers into the given groups, `alter` changes links for a time,
- * and `linger` (a wait) and `paced` scale a duration to the store's timeouts. `hold(from, to)` delays messages until
- * `release`, and `acknowledgement` waits for the reply to a write. `scene` says whether clock drift and restarts are
- * allowed.
- */
+/** Test scripts of the store lab that expose stale reads. */
 import type { NodeId } from "../../../protocol";
 import { healAndCheckLiveness } from "../liveness";
 import { kindOf } from "../director";

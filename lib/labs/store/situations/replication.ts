@@ -1,9 +1,6 @@
 /**
  * Test scripts of the store lab that expose subtle bugs in log replication. The "backlog" is a set of client writes
- * that is held back until a script releases a batch of it with `letThrough`. A script sets `hasReached` once it has
- * brought about the situation that it tests. `connect` partitions the servers into the given groups (with none, it
- * isolates each), `linger` waits for a time scaled to the store's timeouts, and `ledger.top` is the highest committed
- * position.
+ * that is held back until a script releases a batch of it with `letThrough`.
  */
 import type { NodeId } from "../../../protocol";
 import { healAndCheckLiveness, expectRepliesUntil } from "../liveness";

@@ -1,9 +1,6 @@
 /**
  * Test scripts of the store lab that expose bugs around snapshots. Each waits until a server's view shows a snapshot,
- * however late the store compacts its log. A script sets `hasReached` once it has brought about the situation that it
- * tests. `linger` (a wait) and `paced` scale a duration to the store's timeouts, `letThrough` releases a backlog of
- * held client writes, and `ledger.top` is the highest committed position (`topOf`: on one server).
- * `compactedOf` counts the positions in a server's snapshot, and `connect` partitions the servers into groups.
+ * however late the store compacts its log.
  */
 import type { NodeId } from "../../../protocol";
 import { healAndCheckLiveness } from "../liveness";

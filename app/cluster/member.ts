@@ -1,4 +1,4 @@
-/** One process of a cluster, seen from the process that started it. */
+/** A member of a cluster: one process, seen from the process that started it. */
 import { fork } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import { join } from "node:path";

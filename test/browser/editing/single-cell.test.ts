@@ -1,7 +1,7 @@
-/** On a fresh copy, Run on any single cell gives its committed result. */
+/** On a fresh copy, Run on one cell late in a chapter runs what it needs, and gives its committed result. */
 // @module-tag release
 import { test } from "vitest";
-import { faultsOfSingleRuns } from "../support/any-cell";
+import { faultsOfSingleRuns } from "../support/single-cell";
 import { browser, useBrowser } from "../support/session";
 import { expectOnce } from "../support/harness";
 

@@ -1,8 +1,4 @@
-/**
- * How far a learner is from the mistake. Wrong answers are drawn at random and checked in the page. A step in a list is
- * one click away, and in a player each step takes a click. The report also says how many clicks a reader needs who never
- * jumps. `DISTLAB_DRAW=7` draws ten others.
- */
+/** The page leads from a failure to the step and the line of the mistake. In a player, each step takes a click. */
 // @module-tag release
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
@@ -15,7 +11,6 @@ import { grading, root } from "../../grading/answers/both-ways";
 import { exercisesWithCode, mistakenLines, mistakenStep, wrongAnswersTo } from "../../grading/answers/mistakes";
 import type { WrongAnswer } from "../../grading/answers/mistakes";
 
-const draw = Number(process.env["DISTLAB_DRAW"] ?? 30);
 const clicksMost = 6;
 
 /** An answer to `freezer-alarm` is two lists of names, so none of its lines runs. */
@@ -79,40 +74,34 @@ async function clicksTo(page: Page, wrong: WrongAnswer): Promise<number | string
   const jumps = between > 1 && (await listed.count()) === 1;
   if (jumps) await listed.click();
   const steps = await stepTo(failure, stepped.steps[step]!.event, jumps ? 1 : 0);
-  if (jumps) console.log(`${wrong.id} ${wrong.name}: ${between} steps for a reader who never jumps`);
   if (steps > clicksMost) return `step ${step + 1} is too far from step ${stepped.opening + 1}`;
   const more = await reveal(failure, mistakenLines(wrong));
   return typeof more === "string" ? more : unfoldings + steps + more;
 }
 
-test("of ten wrong answers, nine show the step and the line of their mistake within six clicks", async () => {
-  const drawn = createRandom(draw)
-    .shuffled(exercisesWithCode().flatMap((id) => wrongAnswersTo(id)))
-    .filter(({ id }) => hasLines(id))
-    .slice(0, 10);
+// One exercise for each way in which a failure is shown: a call, a sequence of calls, a sample, and a run.
+test.each([
+  "01-why-distribute/availability",
+  "07-clocks/vector-clock",
+  "04-back-pressure/backoff-with-jitter",
+  "14-raft-election/request-vote",
+])("the first wrong answer to %s shows the line of its mistake within six clicks", async (id) => {
   const [browser, course] = [await launch(), copyOfTheCourse("committed")];
   const server = await serve(course, true);
-  const found: (number | string)[] = [];
-  const measure = async (wrong: WrongAnswer): Promise<void> => {
-    const context = await newContext(browser, server);
-    const { page } = await open(context, server, wrong.id.split("/")[0]!);
-    found.push(await clicksTo(page, wrong));
-    console.log(`${wrong.id} ${wrong.name}: ${found.at(-1)}`);
-    await context.close();
-    await server.endKernels();
-  };
   try {
-    for (const wrong of drawn) await measure(wrong);
+    const { page } = await open(await newContext(browser, server), server, id.split("/")[0]!);
+    const clicks = await clicksTo(page, wrongAnswersTo(id)[0]!);
+    expect(clicks).toBeTypeOf("number");
+    expect(clicks).toBeLessThanOrEqual(clicksMost);
   } finally {
     await browser.close();
     await server.close();
     course.remove();
   }
-  expect(found.filter((clicks) => typeof clicks === "number" && clicks <= clicksMost).length).toBeGreaterThanOrEqual(9);
 });
 
 test.each(exercisesWithCode().filter(hasLines))("a wrong answer to %s gets its lines", async (id) => {
-  const wrong = createRandom(draw).pick(wrongAnswersTo(id));
+  const wrong = createRandom(30).pick(wrongAnswersTo(id));
   const { checks } = await checked(wrong);
   expect(checks.find(({ name }) => name === wrong.caughtBy)!.stepped, wrong.name).toBeDefined();
 });

@@ -14,9 +14,10 @@ test("the README's program prints the text below it", { timeout: 30_000 }, () =>
   expect(execFileSync(process.execPath, ["-e", code], { cwd, encoding: "utf8" })).toBe(shown);
 });
 
-test("the README's table of the fallacies has the rows of chapter 02", () => {
+test("the README's table of the fallacies has the rows of chapter 02 that answer no prediction", () => {
   const [readme, chapter] = ["README.md", "notebooks/02-eight-fallacies.ipynb"].map((path) =>
     readFileSync(join(import.meta.dirname, "../..", path), "utf8").replaceAll(/[ |]+/g, " "),
   );
-  expect(readme!.match(/\d\. .*✗.*✓.*/g)!.filter((row) => chapter!.includes(row.trim()))).toHaveLength(8);
+  const rows = readme!.match(/\d\. .*✗.*✓.*/g)!.filter((row) => chapter!.includes(row.trim()));
+  expect(rows.map((row) => row[0]).join("")).toBe("134567");
 });

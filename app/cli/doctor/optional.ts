@@ -88,7 +88,7 @@ export function checkNbclient(machine: Machine): Finding {
   if (programPath !== undefined) return okFinding("nbclient", `for ${programPath}`);
   return optionalFinding(
     "nbclient",
-    "not found (only npm run test:jupyter needs it)",
+    "not found (only the course's own tests need it)",
     installAdvice(machine, { debian: "python3-nbclient jupyter-notebook", windows: "pip install nbclient notebook" }),
   );
 }
@@ -114,7 +114,7 @@ export function checkChromium(machine: Machine): Finding {
   if (programPath !== undefined) return okFinding("Chromium", programPath);
   return optionalFinding(
     "Chromium",
-    "not found (only npx distlab run --kernel browser and npm run test:browser need it)",
+    "not found (only npx distlab run --kernel browser and the course's own tests need it)",
     installAdvice(machine, {
       debian: "chromium",
       brew: "--cask google-chrome",

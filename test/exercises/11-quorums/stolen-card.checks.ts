@@ -54,7 +54,7 @@ export default repairExercise<Asked>({
   ],
   complaints: [
     {
-      goal: "a replica that has missed a block",
+      goal: "a check that meets one outdated replica",
       text: "“We had confirmed the block, and a till still accepted the card.”\n\nA message can be delayed for any time, so a replica may lack a card whose `block` has been answered. The replicas do not talk to each other.",
       titles: ["a check meets the replica that a block has missed"],
       hints: [

@@ -78,6 +78,13 @@ export const edits: Edit[] = [
     replace: [["Card: lockAndWithdraw", "Card: withdraw"]],
     shows: /Bob has −€50 +✗/,
   },
+  {
+    // Two attempts are not enough for three clients.
+    invited: "serialization-failure",
+    cell: "first-committer",
+    replace: [["attempts: 1", "attempts: 2, transactions: { ...additions.transactions, Eve: addTo(1) }"]],
+    shows: /^Eve is aborted → Bob has €180 +✗/m,
+  },
   // Harmful edits show their harm.
   {
     invited: "first-committer-rule",

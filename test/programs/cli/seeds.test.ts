@@ -38,7 +38,7 @@ test("two threads report what one process does", () => {
   });
   expect(type(check("second vote"), "--seeds", "60", "--jobs", "2")).toEqual({
     status: 1,
-    stdout: `${report}\n\n${report.replay}\n`,
+    stdout: expect.stringContaining(`${report}\n\n${report.replay}\n\nThis seed again: npx distlab seeds `),
     stderr: "",
   });
 });

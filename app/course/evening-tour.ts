@@ -93,7 +93,7 @@ const stops: readonly TourStop[] = [
       "With Raft, the servers choose a new leader without an operator, and you repair their rule for voting.",
     opening:
       "That failover depended on an operator, who may be asleep. With the protocol Raft, the servers choose the successor themselves. Raft has its own names: the primary is the leader, and the backups are its followers.",
-    minutes: 25,
+    minutes: 20,
     endHeading: "The rest of the voting rule",
   },
   {

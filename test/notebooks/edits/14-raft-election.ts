@@ -94,7 +94,7 @@ export const edits: Edit[] = [
   },
   // A server that sends but cannot hear deposes every leader, unless it asks before it raises its term.
   {
-    invited: "in-one-term",
+    invited: "one-timeout",
     cell: "no-randomness",
     replace: [
       [

@@ -45,21 +45,21 @@ test("the overview leads to the current step, or else the first unfinished one, 
   showOverview();
   expect(card()).toEqual([
     "0 of 8 steps done",
-    "Start with step 1 · 140 minutes to go",
+    "Start with step 1 · 135 minutes to go",
     "A shop is overloaded",
     "01-why-distribute.html#section-one-machine",
   ]);
   goToStep(null, 0);
   goToStep(null, 2);
   showOverview();
-  expect(card().slice(0, 2)).toEqual(["2 of 8 steps done", "Continue with step 2 · 100 minutes to go"]);
+  expect(card().slice(0, 2)).toEqual(["2 of 8 steps done", "Continue with step 2 · 95 minutes to go"]);
   expect(texts("ol small").slice(0, 3)).toEqual([
     "Chapter 01 · 10 min ✓ done",
     "Chapter 05 · 25 min",
     "Chapter 05 · 30 min ✓ done",
   ]);
   click("Exercise: break an election");
-  expect(card()[1]).toBe("Continue with step 7 · 100 minutes to go");
+  expect(card()[1]).toBe("Continue with step 7 · 95 minutes to go");
   expect(attributes("[aria-current=step] a", "href")).toEqual([`${election}.html#cell-task-two-leaders`]);
   expect([generals, "07-clocks"].map(isOnEveningRoute)).toEqual([true, false]);
   expect(texts("ol small").at(-1)).toBe("On call · 10 min");

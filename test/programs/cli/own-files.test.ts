@@ -50,7 +50,7 @@ test("what stands beside the default export is remarked on, and so is the lack o
 
 test("a run in which time never advances fails, and is not drawn", async () => {
   write({ "still.ts": clock('out.setTimer("tick", [0, 0])') });
-  for (const command of ["run", "seeds --jobs 1"]) {
+  for (const command of ["run", "seeds --jobs 1 --no-types"]) {
     const { status, text } = await type(`${command} still.ts`);
     expect([status, text.length < 1000]).toEqual([1, true]);
     expect(text).toContain("Time never advances beyond 5 ms");

@@ -5,8 +5,13 @@ import { uniqueCellId, type Cell } from "../notebook/notebook";
 
 export const carriedTitle = "Your cells from the earlier version";
 
+const idPrefix = "earlier-";
+
+/** Whether an earlier update has put the cell into this section. */
+export const isCarriedCell = ({ id }: Cell): boolean => id.startsWith(idPrefix);
+
 /** A notebook allows 64 characters, and an id may still get a number. */
-const carriedIdOf = ({ id }: Cell): string => `earlier-${id}`.slice(0, 60);
+const carriedIdOf = ({ id }: Cell): string => `${idPrefix}${id}`.slice(0, 60);
 
 const introduction =
   `## ${carriedTitle}\n\n` +
@@ -32,6 +37,7 @@ function withoutMarks(cell: Cell, isStranded: boolean): Cell {
 
 /**
  * The section needs no cell outside it, so a later update cannot strand it. It is empty without stranded cells.
+ * @param strandedIds the stranded cells, and the notes that move with them
  * @param earlier the reader's chapter before the update
  * @param chapter the cells that the section will follow
  */
@@ -48,7 +54,8 @@ export function carriedSection(
   const code = earlier
     .filter(({ kind }) => kind === "code")
     .map((cell) => ({ ...cell, needs: [courseMetadataOf(cell)["needs"] ?? []].flat().map(String) }));
-  const plan = planOf(code, emptyKernelValues, ids);
+  const codeIds = ids.filter((id) => code.some((cell) => cell.id === id));
+  const plan = planOf(code, emptyKernelValues, codeIds);
   const cells = [
     newCell("version", "markdown", introduction),
     ...(plan.imports === "" ? [] : [newCell("imports", "code", plan.imports)]),

@@ -7,13 +7,13 @@ import { formatUpdateNotice } from "../../../app/work/merge-chapter";
 const heading = expect.stringMatching(/^## Your cells from the earlier version/);
 
 type Sources = Record<string, string>;
+/** A cell whose id begins with "text" is Markdown. */
 function chapter(sources: Sources): Buffer {
   const cells = Object.entries(sources).map(([id, source]) => ({
     id,
-    cell_type: "code",
     source,
     metadata: {},
-    outputs: [],
+    ...(id.startsWith("text") ? { cell_type: "markdown" } : { cell_type: "code", outputs: [] }),
   }));
   return Buffer.from(JSON.stringify({ nbformat: 4, metadata: {}, cells }));
 }
@@ -180,4 +180,18 @@ test("a cell that is both in the chapter's file and in the page's copy is carrie
   const file = mergeChapter(base, mine, chapter({ a: "2;" })).content;
   const { cells } = parseChapter(mergeChapter(base, mine, file).content);
   expect(cells.map(({ source }) => source)).toEqual(["2;", heading, "const x = 1;", "x;"]);
+});
+
+test("notes move with the reader's cell above them, once, and other text stays", () => {
+  const base = { a: "const x = 1;", text: "The course's." };
+  const notes = { text1: "First note.", text2: "Second note." };
+  const mine = { a: base.a, text0: "On a.", mine: "x;", ...notes, text: base.text, text3: "On the text." };
+  const theirs = { a: "2;", text: base.text };
+  const sources = ["2;", "On a.", base.text, "On the text.", heading, base.a, "x;", notes.text1, notes.text2];
+  expect(merge(base, mine, theirs)).toEqual({ sources, said: expect.stringMatching(/^One of your edits/) });
+
+  const digests = chapterDigestsOf(chapter(base));
+  const file = mergeChapter(digests, chapter(mine), chapter(theirs)).content;
+  const { cells } = parseChapter(mergeChapter(digests, chapter(mine), file).content);
+  expect(cells.map(({ source }) => source)).toEqual(sources);
 });

@@ -14,7 +14,7 @@ export const edits: Edit[] = [
     replace: [
       ["slider(2,", "slider(10,"],
       [
-        "backfillBatch(rows, minute - begin)",
+        "backfillBatch(rows, 250 * (minute - begin))",
         "rows.slice(250 * (minute - begin)).slice(0, 250).forEach((row) => (row.new ??= row.old))",
       ],
     ],
@@ -56,5 +56,15 @@ export const edits: Edit[] = [
       ],
     ],
     shows: /The new value is lost/,
+  },
+  // Rows are deleted between the batches.
+  {
+    invited: "why",
+    cell: "picture",
+    replace: [
+      ["slider(2,", "slider(10,"],
+      ["// The backfill copies one batch per minute.", "rows.splice(0, minute > begin ? 5 : 0);"],
+    ],
+    shows: /At the end, 0 rows are empty and 0 are stale/,
   },
 ];

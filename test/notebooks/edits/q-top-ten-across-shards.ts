@@ -23,4 +23,14 @@ export const edits: Edit[] = [
     replace: [["topTen(shards, perShard)", "topTen(shards.slice(1), Infinity)"]],
     shows: /Exact counts: [01] of 10/,
   },
+  // The sales of p1 move from shard 0 to shard 1 between the answers of the two: both report them, or neither does.
+  ...[
+    '[...shards[1]!, ...shards[0]!.filter(([product]) => product === "p1")], shards[0]!',
+    'shards[1]!, shards[0]!.filter(([product]) => product !== "p1")',
+  ].map((answers): Edit => ({
+    invited: "why",
+    cell: "picture",
+    replace: [["topTen(shards, perShard)", `topTen([${answers}, ...shards.slice(2)], Infinity)`]],
+    shows: /Missing: 0\. Exact counts: 9 of 10/,
+  })),
 ];

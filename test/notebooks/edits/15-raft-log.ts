@@ -1,6 +1,31 @@
 /** What chapter 15 invites its reader to change. */
 import type { Edit } from "../edits";
 
+/** A client appends a, b, c and d, one at a time, with these request numbers. */
+const numbered = (serials: number[], shows: RegExp): Edit => ({
+  invited: "linearizable",
+  cell: "sessions",
+  replace: [
+    [
+      "show(table([",
+      `const numbering: import("distlab").Protocol<{ done: number }, any, "next", null> = {
+        name: "client",
+        start(_self, _saved, out) { out.setTimer("next", [100, 100]); return { done: 0 }; },
+        onTimer({ done }, _timer, out) {
+          const operation = { kind: "append", key: "log", value: "abcd"[done] };
+          if (done < 4) out.send("A", { kind: "ClientRequest", serial: [${serials.join()}][done], operation });
+        },
+        onMessage(state, reply, _from, out) { if (reply.done) state.done += 1; out.setTimer("next", [100, 100]); },
+      };
+      const once = appliesOnce({ members: 3, firstLeader: "A" });
+      const ended = simulate({ protocol: { A: once, B: once, C: once, numbering }, untilMs: 1500 }).states;
+      console.log(ended.numbering!.done + " acknowledged, " + ended.A!.machine.values.log + " applied");
+      show(table([`,
+    ],
+  ],
+  shows,
+});
+
 export const edits: Edit[] = [
   {
     invited: "only-conflicts",
@@ -129,4 +154,7 @@ export const edits: Edit[] = [
     replace: [["crash(crashing, { atMs: 200, restartAtMs: 900 })", 'cutLinks(["B", "C"], ["A"], { atMs: 0 })']],
     shows: /is back[^]*A \(leader\).*\[x.*committed: 0/,
   },
+  // A client's numbers must rise: it is not enough that they differ.
+  numbered([1000, 1001, 2000, 2001], /4 acknowledged, abcd applied/),
+  numbered([1000, 1001, 900, 901], /4 acknowledged, ab applied/),
 ];

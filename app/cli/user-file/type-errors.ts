@@ -13,7 +13,7 @@ interface FileTypeError {
 }
 
 type Compiler = typeof TypeScript;
-type Project = Pick<TypeScript.ParsedCommandLine, "options" | "fileNames">;
+type Project = Pick<TypeScript.ParsedCommandLine, "options" | "fileNames" | "projectReferences">;
 
 /** The project of the nearest tsconfig.json that includes the file, or else one with the options of `distlab new`. */
 function projectOf(ts: Compiler, path: string): Project {
@@ -53,8 +53,14 @@ async function typeErrorsOf(file: string, { cwd, root }: Context): Promise<reado
   const { default: ts } = await import("typescript");
   const project = projectOf(ts, path);
   const options = withLibrary(ts, project.options, path, root);
-  const host = { ...ts.createCompilerHost(options), jsDocParsingMode: ts.JSDocParsingMode.ParseForTypeErrors };
-  const ofFile = ts.createProgram([path], options, host);
+  const host = {
+    ...ts.createCompilerHost(options),
+    jsDocParsingMode: ts.JSDocParsingMode.ParseForTypeErrors,
+    // As in an editor, a referenced project need not have been built, and its own errors are not reported.
+    useSourceOfProjectReferenceRedirect: (): boolean => true,
+  };
+  const common = { options, host, projectReferences: project.projectReferences ?? [] };
+  const ofFile = ts.createProgram({ ...common, rootNames: [path] });
   const ownNames = ofFile
     .getSourceFiles()
     .filter((source) => !source.isDeclarationFile && !ofFile.isSourceFileFromExternalLibrary(source))
@@ -64,7 +70,7 @@ async function typeErrorsOf(file: string, { cwd, root }: Context): Promise<reado
   let errors = errorsIn(ofFile);
   // Any other file of the project may declare a global name. Most checks find no error, and need not read them.
   if (errors.length > 0 && project.fileNames.length > 1)
-    errors = errorsIn(ts.createProgram([path, ...project.fileNames], options, host, ofFile));
+    errors = errorsIn(ts.createProgram({ ...common, rootNames: [path, ...project.fileNames], oldProgram: ofFile }));
   return errors.map(({ file: source, start = 0, messageText }) => ({
     file: relative(cwd, source!.fileName),
     line: source!.getLineAndCharacterOfPosition(start).line + 1,

@@ -39,8 +39,15 @@ export function changesSince(
   }: { results: readonly SubmissionResult[]; ungraded: readonly string[]; remarks: readonly string[] },
 ): readonly string[] {
   if (ungraded.length > 0) return [];
-  const indexBy = (field: "id" | "name" | "learner") =>
-    new Map(results.flatMap((result) => (result[field] ? [[result[field], result] as const] : [])));
+  /** A value that two learners share finds neither. */
+  const indexBy = (field: "id" | "name" | "learner"): Map<string, SubmissionResult | undefined> => {
+    const index = new Map<string, SubmissionResult | undefined>();
+    for (const result of results) {
+      const value = result[field];
+      if (value) index.set(value, index.has(value) ? undefined : result);
+    }
+    return index;
+  };
   const byId = indexBy("id");
   const byName = indexBy("name");
   const byLearner = indexBy("learner");

@@ -69,6 +69,8 @@ export function teamMateFinder(people: readonly Person[]): (learners: readonly P
   ];
 }
 
+const numbersIn = (text: string): string => String(text.normalize("NFKC").match(/\d+/g));
+
 export function createOwnerFinder(
   people: readonly Person[],
   options: OwnerOptions = {},
@@ -133,13 +135,15 @@ export function createOwnerFinder(
     return matches.every((person) => team.includes(person)) ? { ...how, people: team } : unclearOwners(matches);
   };
   const findByIds = createIdFinder(people, names);
-  /** The group in a repository's name, `ASSIGNMENT-GROUP`. The other submissions must show what the assignment is called. */
+  /** The group in a repository's name, `ASSIGNMENT-GROUP`. Most submissions must begin with that assignment's name. */
   const findGroupAtEnd = (name: string): readonly Person[] | undefined => {
     for (const { index } of name.matchAll(/[\s_-]/g)) {
       const group = normaliseName(name.slice(index));
-      const assignment = name.slice(0, index + 1);
-      const isShared = names.length <= 1 || names.some((other) => other !== name && other.startsWith(assignment));
-      if (teams.has(group) && isDistinctive(group) && isShared) return teams.get(group);
+      const team = teams.get(group);
+      // `team-1-1` is not Team 11.
+      if (!team || !isDistinctive(group) || numbersIn(name.slice(index)) !== numbersIn(team[0]!.group!)) continue;
+      const sharing = names.filter((other) => other.startsWith(name.slice(0, index + 1)));
+      if (names.length === 0 || sharing.length > names.length / 2) return team;
     }
     return undefined;
   };

@@ -114,7 +114,7 @@ export const remarksOnSharedIds = (file: string, { people }: Roster): readonly s
   });
 
 /** Canvas's row of maximum points, or its test student. */
-const isCanvasRow = (name: string): boolean => /^(points possible|test student)$/i.test(name);
+const isCanvasRow = (name: string): boolean => /^(points\spossible|test\sstudent)$/i.test(name);
 
 /** Reads the people in a Moodle worksheet: its fixed columns by index, and the others by name. */
 function peopleInWorksheet(

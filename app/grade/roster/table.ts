@@ -173,8 +173,9 @@ export const normaliseName = (text: string): string =>
     .toLowerCase()
     .replaceAll(/[^\p{L}\p{N}]/gu, "");
 
+/** Words that are also people's names, such as Sum and Suma, are left out. */
 const totalsPattern =
-  /^(?:(?:grand|class)?(?:totals?|average)|sum|mean|summe|gesamt|durchschnitt|mittelwert|somme|moyenne|suma|promedio|合计|总计|合計|平均)$/;
+  /^(?:(?:grand|class)?(?:totals?|average)|summe|gesamt|durchschnitt|mittelwert|moyenne|promedio|合计|总计|合計|平均)$/;
 
 /** Whether a row is a spreadsheet's row of totals: it begins with such a word, and has nothing else but numbers. */
 function isTotalsRow(row: readonly string[]): boolean {

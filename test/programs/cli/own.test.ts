@@ -1,6 +1,6 @@
 /** A protocol of one's own with the built command line: the tutorial, step by step, and what a file can get wrong. */
 import { spawn, spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
@@ -165,6 +165,25 @@ export default { ...setup, faults: bounds };`,
   for (const [name, text] of Object.entries(files)) writeFileSync(join(project, name), text);
   onTestFinished(() => Object.keys(files).forEach((name) => rmSync(join(project, name))));
   expect(type("explore importer.ts").stderr).toMatch(/^TypeScript says.*\n {2}imported\.ts:11: Property 'trem'.*\n$/);
+});
+
+test("explore judges a referenced project by that project's options", () => {
+  const options = { composite: true, module: "esnext", moduleResolution: "bundler", skipLibCheck: true, types: [] };
+  const files = {
+    "core/tsconfig.json": JSON.stringify({ compilerOptions: { ...options, strict: false } }),
+    "core/twice.ts": "export const twice = (n) => 2 * n;",
+    "app/tsconfig.json": JSON.stringify({
+      compilerOptions: { ...options, target: "es2022", strict: true },
+      references: [{ path: "../core" }],
+    }),
+    "app/mine.ts": `${misspelt}\nimport { twice } from "../core/twice";\ntwice(1);`,
+  };
+  for (const folder of ["core", "app"]) {
+    mkdirSync(join(project, folder));
+    onTestFinished(() => rmSync(join(project, folder), { recursive: true }));
+  }
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(project, name), text);
+  expect(type("explore app/mine.ts").stderr).toMatch(/^TypeScript says.*\n {2}app.mine\.ts:11: Property 'trem'.*\n$/);
 });
 
 test("nothing is overwritten, and no option is without effect", () => {

@@ -47,6 +47,24 @@ test.each([
   expect(book.earlierGrades).toEqual([expect.stringContaining("Ada (locked, not 8), Bob (passed, not 8)")]);
 });
 
+test("Moodle: a grade is locked behind the marking workflow's column too", () => {
+  const roster = rosterOf(
+    "Identifier,Full name,Status,Grade,Maximum Grade,Marking workflow state,Grade can be changed," +
+      "Last modified (submission),Last modified (grade)\nP 1,Ada,,5,10,Released,No,-,-",
+  );
+  expect(gradebookOf(roster, byLine(2, "Ada"))!.earlierGrades).toEqual([expect.stringContaining("Ada (locked")]);
+});
+
+test("Canvas: no-break spaces and full-width brackets change nothing", () => {
+  const roster = rosterOf("Student,ID,Section,Lab （7）\nPoints\u00A0Possible,,,5\nAda,1,A,");
+  expect(roster.people).toHaveLength(1);
+  expect(gradebookOf(roster, byLine(3, "Ada"))!.text).toMatch(/Lab \(7\)[^]*Ada,1,A,4/);
+});
+
+test.each(["Suma", "Sum", "Mean"])("a last learner who is called %s is no row of totals", (name) => {
+  expect(rosterOf(`name,id\nBen Ott,100001\n${name},100002`).people).toHaveLength(2);
+});
+
 const teams = rosterOf("name,group_name\nAda Lovelace,group xx\nHorst Meier,group xx\nEva Horn,The Generals");
 const scoresIn = ({ results }: Batch) =>
   results.map(({ name, learner, score }) => `${name ?? learner} ${score}`).toSorted();
@@ -61,6 +79,18 @@ test("a team's repository matches with the assignment's name in front", () => {
 test("a name that merely ends like a group's gives that group no points", () => {
   const batch = batchOf([result("notes on group xx", 7), result("Eva Horn", 9)]);
   expect(scoresIn(applyTeacherInputs(batch, { roster: teams, marks: [] }))).toContain("Ada Lovelace 0");
+});
+
+test.each(["hw1-team-1-1", "hw1-jsmith-team-11"])("%s gives Team 11 no points", (name) => {
+  const roster = rosterOf("name,group\nAnna Berg,Team 1\nBo Klein,Team 2\nCarl Dorn,Team 11");
+  const batch = batchOf(["hw1-team-1", "hw1-team-2", "hw1-jsmith-draft", name].map((one) => result(one, 7)));
+  expect(scoresIn(applyTeacherInputs(batch, { roster, marks: [] }))).toContain("Carl Dorn 0");
+});
+
+test("a resumed batch does not take one of two namesakes for the other", () => {
+  const twins = (ids: string) =>
+    [9, 0].map((score, at) => result(`li-${at}`, score, { name: "Wei Li", id: `${ids}${at}` }));
+  expect(changesSince(twins("mail"), batchOf(twins("login")))).toEqual([]);
 });
 
 test("an extension for a part of a team gets a warning, and one for the team none", () => {

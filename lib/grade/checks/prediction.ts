@@ -42,7 +42,10 @@ export function prediction({ choices, right, outcome, ...exerciseOptions }: Pred
         points: 1,
         run(answer) {
           const words = countWords(exportedString(answer, "because"));
-          expectTrue(words >= minWords, `because has ${counted(words, "word")}; it must have ${minWords} or more`);
+          expectTrue(
+            words >= minWords,
+            `the reason (because) has ${counted(words, "word")}; it must have ${minWords} or more`,
+          );
         },
       }),
     ],

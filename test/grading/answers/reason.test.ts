@@ -35,7 +35,7 @@ test.each([
   const counted = words === 1 ? "1 word" : `${words} words`;
   expect(reasonGiven(because)).toMatchObject({
     passed: false,
-    message: `because has ${counted}; it must have 4 or more`,
+    message: `the reason (because) has ${counted}; it must have 4 or more`,
   });
 });
 

@@ -168,7 +168,13 @@ export default { ...setup, faults: bounds };`,
 });
 
 test("explore judges a referenced project by that project's options", () => {
-  const options = { composite: true, module: "esnext", moduleResolution: "bundler", skipLibCheck: true, types: [] };
+  const options = {
+    composite: true,
+    module: "esnext",
+    moduleResolution: "bundler",
+    skipLibCheck: true,
+    types: ["node"],
+  };
   const files = {
     "core/tsconfig.json": JSON.stringify({ compilerOptions: { ...options, strict: false } }),
     "core/twice.ts": "export const twice = (n) => 2 * n;",

@@ -48,7 +48,7 @@ test("only the thorough check awards points, and its failing run comes back in t
 
 test("a hint begins with the error that the last check has met", async () => {
   const { type, write, check } = learner();
-  write(solution.replace("const next", 'throw new Error("oops");\n      const next'));
+  write('export function server() { throw new Error("oops"); }');
   await check("--no-types");
   expect((await type("hint", id)).out).toMatch(/^Repair the last check's error first: .*oops[^]*Hint 1 of/);
 });

@@ -55,6 +55,11 @@ test("Moodle: a grade is locked behind the marking workflow's column too", () =>
   expect(gradebookOf(roster, byLine(2, "Ada"))!.earlierGrades).toEqual([expect.stringContaining("Ada (locked")]);
 });
 
+test.each(["3.00E+00", "３．００"])("a grade written %s is a number, and is replaced", (grade) => {
+  const roster = rosterOf(`Student,ID,Section,Lab (7)\nPoints Possible,,,10\nAda,1,A,${grade}`);
+  expect(gradebookOf(roster, byLine(3, "Ada"))!.text).toContain("Ada,1,A,8");
+});
+
 test("Canvas: no-break spaces and full-width brackets change nothing", () => {
   const roster = rosterOf("Student,ID,Section,Lab （7）\nPoints\u00A0Possible,,,5\nAda,1,A,");
   expect(roster.people).toHaveLength(1);

@@ -173,7 +173,7 @@ test("explore judges a referenced project by that project's options", () => {
     module: "esnext",
     moduleResolution: "bundler",
     skipLibCheck: true,
-    types: ["node"],
+    types: [],
   };
   const files = {
     "core/tsconfig.json": JSON.stringify({ compilerOptions: { ...options, strict: false } }),
@@ -182,7 +182,9 @@ test("explore judges a referenced project by that project's options", () => {
       compilerOptions: { ...options, target: "es2022", strict: true },
       references: [{ path: "../core" }],
     }),
-    "app/mine.ts": `${misspelt}\nimport { twice } from "../core/twice";\ntwice(1);`,
+    "app/mine.ts": misspelt
+      .replace(/^.*/, 'import { twice } from "../core/twice";')
+      .replace("basename(process.cwd())", "String(twice(1))"),
   };
   for (const folder of ["core", "app"]) {
     mkdirSync(join(project, folder));

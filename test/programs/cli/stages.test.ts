@@ -46,13 +46,6 @@ test("only the thorough check awards points, and its failing run comes back in t
   expect(await check("--replay", "4:1")).toMatchObject({ exitCode: 2, error: expect.stringContaining("has 3 checks") });
 });
 
-test("a hint begins with the error that the last check has met", async () => {
-  const { type, write, check } = learner();
-  write('export function server() { throw new Error("oops"); }');
-  await check("--no-types");
-  expect((await type("hint", id)).out).toMatch(/^Repair the last check's error first: .*oops[^]*Hint 1 of/);
-});
-
 /** A learner whose tally is judged like a repair. */
 function repairer(checksText = checks) {
   const tools = learner();

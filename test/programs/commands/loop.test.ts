@@ -155,6 +155,14 @@ test("hint shows one more each time, then says what is left", async () => {
   expect((await type("hint", other)).out).toMatch(/Hint 3 of 3[^]*That was the last hint\. npx distlab solution/);
 });
 
+test("a repair's hint begins with the error that the last check has met", async () => {
+  const { type, write } = learner();
+  const repair = `${chapter}/double-top-up`;
+  write(repair, solutionOf(repair).replaceAll(/^ *\*\w+\(.*\{$/gm, '$& throw new Error("oops");'));
+  await type("check", repair, "--no-types");
+  expect((await type("hint", repair)).out).toMatch(/^Repair the last check's error first: .*oops[^]*Hint 1 of/);
+});
+
 test("reset brings back one exercise, a chapter or all, and keeps what was there", async () => {
   const { root, type, file, write } = learner();
   for (const which of [[id], ["05"], ["--all"]]) {

@@ -2,10 +2,10 @@
  * Calls a protocol's handlers for every host (simulator, model checker, real process, grader), and implements their
  * `out` argument, which validates and freezes effects.
  */
-import { messageOf } from "../text/error-message";
 import type { Data } from "../model/data";
 import { checkPlain, frozenCopy, PlainDataError, thawedCopy } from "../model/data";
 import type { AnyProtocol, Millis, NodeId, Out } from "../protocol";
+import { messageOf } from "../text/error-message";
 import { currentStep } from "./current-out";
 import { handlerMonitor } from "./nondeterminism";
 import { isDiscardedData, returnedStateProblem, asyncHandlerProblem } from "./returned";

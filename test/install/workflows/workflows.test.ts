@@ -5,9 +5,9 @@ import { existsSync, readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, join } from "node:path";
 import { expect, test } from "vitest";
-import { needs } from "../support/needs";
+import { needs } from "../../support/needs";
 
-const root = join(import.meta.dirname, "../..");
+const root = join(import.meta.dirname, "../../..");
 const programs = join(homedir(), ".cache/distlab-actionlint/bin");
 const actionlint = join(programs, "actionlint");
 const env = { ...process.env, PATH: programs + delimiter + process.env["PATH"] };

@@ -20,7 +20,7 @@ const standardError: Output = {
 const eraseLineSequence = "\r\u001b[K";
 
 export class StatusLine {
-  private shown: string | undefined;
+  private shown = "";
 
   constructor(private readonly output: Output = standardError) {}
 
@@ -33,7 +33,6 @@ export class StatusLine {
   }
 
   clear(): void {
-    if (this.shown !== undefined) this.output.write(eraseLineSequence);
-    this.shown = undefined;
+    this.show("");
   }
 }

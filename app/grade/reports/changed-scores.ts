@@ -39,7 +39,7 @@ export function changesSince(
   }: { results: readonly SubmissionResult[]; ungraded: readonly string[]; remarks: readonly string[] },
 ): readonly string[] {
   if (ungraded.length > 0) return [];
-  /** A value that two learners share finds neither. */
+  /** The results by one field. A name or an id that two learners share is mapped to neither. */
   const indexBy = (field: "id" | "name" | "learner"): Map<string, SubmissionResult | undefined> => {
     const index = new Map<string, SubmissionResult | undefined>();
     for (const result of results) {

@@ -69,6 +69,7 @@ export function teamMateFinder(people: readonly Person[]): (learners: readonly P
   ];
 }
 
+/** The numbers in a name, as one text to compare: `1,1` for `team-1-1`. */
 const numbersIn = (text: string): string => String(text.normalize("NFKC").match(/\d+/g));
 
 export function createOwnerFinder(

@@ -111,10 +111,15 @@ function paintBars(stage: Stage, revealed: number): readonly Shape[] {
   return shapes;
 }
 
-/** What a bar of full height stands for. Without it, more traffic would look the same. */
+/**
+ * What a bar of full height stands for. Without it, more traffic would look the same. A bare number would read as the
+ * present rate.
+ */
 function scaleOf(stage: Stage): { readonly text: string; readonly area: Area } {
   const { title, most } = contentOf(stage);
-  const text = `${amount(most)} ${title === "Users" ? "per second" : "jobs"}`;
+  // A narrow chart needs the room for the names of its events.
+  const [name, rate] = stage.flow.isDown ? ["scale", "/s"] : ["top of scale", " per second"];
+  const text = `${name}: ${amount(most)}${title === "Users" ? rate : " jobs"}`;
   return { text, area: { x: lengthOf(stage) + 2 - widthOf(text), y: 2, width: widthOf(text), height: 14 } };
 }
 

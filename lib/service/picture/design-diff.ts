@@ -16,7 +16,8 @@ function featuresOf(result: ServiceResult, group: Group, name = groupName(group)
   const region = isOverseas ? { ...parts, ...parts.overseas } : parts;
   const where = isOverseas ? " overseas" : "";
   const balancer = machines[0]!.rule ?? region.web?.balancer ?? "round robin";
-  if (part === "proxy") return [`a proxy${where} that balances by “${balancer}”`];
+  const method = balancer === "round robin" ? "picks the servers in turn (round robin)" : `balances by “${balancer}”`;
+  if (part === "proxy") return [`a proxy${where} that ${method}`];
   if (part === "db" && isOverseas) return [some(machines.length, "replica") + where];
   const order: Partial<RentedParts["db"] & RentedParts["queue"]> = region[part] ?? {};
   const { size, maxInFlight, maxLength, dropExpired, replicas = 0, shards = 1, writeQuorum = 1 } = order;

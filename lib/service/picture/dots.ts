@@ -47,6 +47,8 @@ const markMs = 300;
 const longestReturnMs = 4000;
 /** A tick this near to the mark of a stale read is left out. */
 const markSize = 10;
+/** The marks of two requests' ends keep this distance, so that each keeps its shape. */
+const leastMarkDistance = 9;
 
 /** How many dots wait at a box. Between the ends of two seconds, the pile changes evenly. */
 function pileSize({ usersPerDot, jobsPerMark }: Stage, { machines, pile, part }: Box, atMs: Millis): number {
@@ -123,6 +125,33 @@ function markOf(stage: Stage, leg: Leg, atMs: Millis): Mark | undefined {
   return { glyph, point: flow.moved(box.exit, 7 + (flow.isDown ? 14 : 26) * share, across) };
 }
 
+const crowdedLegs = new WeakMap<Stage, ReadonlySet<Leg>>();
+
+/**
+ * The legs whose end gets no mark, because it would touch an earlier one. That is decided once for the whole run, so
+ * that no mark appears halfway. Stale reads are all marked, and a tick never displaces the mark of a failure.
+ */
+function crowdedIn(stage: Stage): ReadonlySet<Leg> {
+  const known = crowdedLegs.get(stage);
+  if (known) return known;
+  const crowded = new Set<Leg>();
+  let inSight: Leg[] = [];
+  for (const leg of stage.legs.toSorted((one, other) => one.endedMs - other.endedMs)) {
+    const mark = markOf(stage, leg, leg.endedMs);
+    if (!mark || mark.glyph === "stale") continue;
+    inSight = inSight.filter((other) => !crowded.has(other) && leg.endedMs - other.endedMs < markMs);
+    const touched = inSight.filter(
+      (other) => distance(markOf(stage, other, leg.endedMs)!.point, mark.point) < leastMarkDistance,
+    );
+    const hasPriority = mark.glyph !== "done" && touched.every((other) => endingOf(other) === "done");
+    if (hasPriority) for (const other of touched) crowded.add(other);
+    else if (touched.length > 0) crowded.add(leg);
+    inSight.push(leg);
+  }
+  crowdedLegs.set(stage, crowded);
+  return crowded;
+}
+
 /** Where each kind of mark stands, in the order of drawing. */
 export function marksAt(stage: Stage, atMs: Millis): ReadonlyMap<Glyph, readonly Point[]> {
   const piles = stage.boxes.map((box) => pileArea(stage, box, atMs));
@@ -131,9 +160,10 @@ export function marksAt(stage: Stage, atMs: Millis): ReadonlyMap<Glyph, readonly
     const isInPile = mark && piles.some((pile) => overlap(pile, spanned(mark.point, mark.point)));
     if (mark && !isInPile) points.get(mark.glyph)!.push(mark.point);
   };
+  const crowded = crowdedIn(stage);
   for (const leg of stage.legs) {
     if (atMs < leg.leftMs || atMs >= leg.endedMs + longestReturnMs) continue;
-    add(markOf(stage, leg, atMs));
+    if (atMs < leg.arrivedMs || !crowded.has(leg)) add(markOf(stage, leg, atMs));
     add(replyMarkOf(stage, leg, atMs));
   }
   for (const box of stage.boxes)

@@ -108,6 +108,18 @@ test("requests end at a dead cache, and reach the database from their web server
   expect(markup(paintDiagram(stage, 8).above)).toMatch(/>no reply<.*fall back/);
 });
 
+test.each(["calm", "overload"] as const)("the marks of finished requests keep apart: %s", (name) => {
+  const stage = stageOf(sampleService(serviceScenes[name][0], serviceScenes[name][1]), 830);
+  const distances = Array.from({ length: 100 }, (_, frame) => {
+    const marks = ["done", "abandoned"]
+      .flatMap((glyph) => marksOf(stage, 2000 + 70 * frame, glyph))
+      .filter(({ x }) => x > stage.boxes.at(-1)!.exit.x);
+    return marks.flatMap((one, at) => marks.slice(0, at).map((other) => Math.hypot(one.x - other.x, one.y - other.y)));
+  }).flat();
+  expect(distances.length).toBeGreaterThan(100);
+  expect(Math.min(...distances)).toBeGreaterThan(7);
+});
+
 test("the chart has times", () => {
   expect(frameOf({ result: resultOf("calm") }, 3)).toMatch(/>0 s<.*>10 s<.*>20 s</);
 });

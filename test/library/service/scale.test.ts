@@ -20,5 +20,5 @@ test("with scaleUpTo, a dot is one request and the bars keep their scale", () =>
 test("without it the scales fit the run, and the chart names its own", () => {
   const { usersPerDot, mostUsers, svg } = drawn(85, {});
   expect(usersPerDot).toBe(3);
-  expect(svg).toContain(`>${mostUsers} per second<`);
+  expect(svg).toContain(`>top of scale: ${mostUsers} per second<`);
 });

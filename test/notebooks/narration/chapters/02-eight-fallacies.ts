@@ -67,6 +67,10 @@ export const story: Story = {
       ({ state }, sold, taken) => state("till").sold === +sold && state("store").left === 100 - +taken,
     ],
     [
+      /Nothing happens after (\d+) ms, so the simulation stops there\./,
+      ({ run, at }, ms) => run.why !== "time" && Math.round(at) === +ms,
+    ],
+    [
       /The till waits for ever, because nothing tells it that no reply is coming\./,
       ({ all, state }) =>
         state("till").sold < 5 &&

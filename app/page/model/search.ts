@@ -139,7 +139,10 @@ const weights: Record<SearchIndexEntry["kind"], number> = {
   protocol: 0.5,
 };
 
-/** The entries that match any word: exact name matches first, then by score. */
+/**
+ * The entries that match any word, by score. Before them come the short answer that is named after the query, under its
+ * title, and then the entries with exactly that name.
+ */
 function rankEntries(
   entries: readonly SearchIndexEntry[],
   { engine, documents }: SearchIndex,
@@ -149,11 +152,13 @@ function rankEntries(
   const pairs = queryStems.slice(1).map((stem, position) => ` ${queryStems[position]} ${stem} `);
   const hits = engine.search([...new Set(queryStems)].join(" ")).flatMap(({ id, score, match }) => {
     const entry = entries[id as number]!;
-    const { name, heading, detail } = documents[id as number]!;
+    const { name, heading, detail, chapter } = documents[id as number]!;
     // A match in the chapter's name alone is not enough; it only affects ranking.
     if (Object.values(match).every((fields) => fields.join() === "chapter")) return [];
     const adjacentPairCount = pairs.filter((pair) => `${name}|${heading}|${detail}`.includes(pair)).length;
-    const exactNameRank = name === phrase ? (entry.kind === "term" ? 2 : 1) : 0;
+    const isTitle = entry.kind === "question" && entries[(id as number) - 1]?.chapter !== entry.chapter;
+    const nameRank = name === phrase ? (entry.kind === "term" ? 2 : 1) : 0;
+    const exactNameRank = isTitle && chapter === ` q${phrase}` ? 3 : nameRank;
     const weight = entry.name === "Further reading" ? weights.function : weights[entry.kind];
     return [{ entry, exactNameRank, score: score * weight * (1 + adjacentPairCount / Math.max(1, pairs.length)) }];
   });

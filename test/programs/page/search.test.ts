@@ -29,6 +29,12 @@ test("a short answer is found once, by the question that fits best", () => {
   expect(search(questions, "GFS").entries.map(({ name }) => name)).toEqual(["What is GFS?"]);
 });
 
+test("the short answer that is named after the query comes first, under its title", () => {
+  const questions = ["Why does GFS let replicas differ?", "What is GFS?"].map((name) => entry("question", name, "GFS"));
+  const entries = [entry("term", "GFS"), ...questions.map((question) => ({ ...question, chapter: "q-gfs" }))];
+  expect(search(entries, "GFS").entries.map(({ name }) => name)).toEqual(["Why does GFS let replicas differ?", "GFS"]);
+});
+
 test("the best name comes first", () => {
   expect(names("quorum")).toEqual(["quorum", "What a quorum costs", "quorumStore"]);
   expect(names("QUOR")[0]).toBe("quorum");

@@ -7,8 +7,17 @@ import { isMac } from "../../mac";
 import { Icon } from "../common/icons";
 import { lazyComponent } from "../common/lazy-component";
 
-const isSearchOpen = signal(false);
-const SearchDialog = lazyComponent(async () => (await import("./search-dialog")).SearchDialog);
+/** What the reader has typed into the search, or null while it is closed. */
+const query = signal<string | null>(null);
+const SearchDialog = lazyComponent(async () => {
+  try {
+    return (await import("./search-dialog")).SearchDialog;
+  } catch (error) {
+    // An open search without a dialog would keep the reader's keys.
+    query.value = null;
+    throw error;
+  }
+});
 
 /** Whether the event's target is an editor or form field. */
 const isEditable = (target: EventTarget | null): boolean =>
@@ -20,6 +29,18 @@ function isSearchShortcut(event: KeyboardEvent): boolean {
   return event.key === "/" && !event.ctrlKey && !event.metaKey && !isEditable(event.target);
 }
 
+/** Keeps the letters that are typed while the dialog is still loading. */
+function typeAhead(event: KeyboardEvent): void {
+  const typed = query.peek();
+  if (typed === null || event.ctrlKey || event.metaKey || document.querySelector("dialog[open]") !== null) return;
+  if (event.key === "Escape") query.value = null;
+  else if (event.key === "Backspace") query.value = typed.slice(0, -1);
+  else if (event.key.length === 1) query.value = typed + event.key;
+  else return;
+  event.preventDefault();
+  event.stopPropagation();
+}
+
 /** Listens for the search shortcuts, and renders the dialog while it is open. */
 export function SearchDialogHost(): JSX.Element | null {
   useEffect(() => {
@@ -27,12 +48,19 @@ export function SearchDialogHost(): JSX.Element | null {
       // Ignore the shortcut if an editor has handled the key, or if a dialog is already open.
       if (event.defaultPrevented || !isSearchShortcut(event) || document.querySelector("dialog[open]") !== null) return;
       event.preventDefault();
-      isSearchOpen.value = true;
+      query.value = "";
     };
     addEventListener("keydown", onKey);
-    return () => removeEventListener("keydown", onKey);
+    addEventListener("keydown", typeAhead, true);
+    return () => {
+      removeEventListener("keydown", onKey);
+      removeEventListener("keydown", typeAhead, true);
+    };
   }, []);
-  return isSearchOpen.value ? <SearchDialog onClose={() => (isSearchOpen.value = false)} /> : null;
+  if (query.value === null) return null;
+  return (
+    <SearchDialog query={query.value} onType={(text) => (query.value = text)} onClose={() => (query.value = null)} />
+  );
 }
 
 export function SearchButton({ onOpen }: { onOpen: () => void }): JSX.Element {
@@ -43,7 +71,7 @@ export function SearchButton({ onOpen }: { onOpen: () => void }): JSX.Element {
       aria-keyshortcuts={isMac ? "/ Meta+K" : "/ Control+K"}
       onClick={() => {
         onOpen();
-        isSearchOpen.value = true;
+        query.value = "";
       }}
     >
       <Icon name="search" /> Search <kbd aria-hidden="true">/</kbd>

@@ -151,13 +151,17 @@ function ResultList({
   );
 }
 
-export function SearchDialog({ onClose }: { onClose: () => void }): JSX.Element {
+interface Properties extends Pick<SearchInputProperties, "query" | "onType"> {
+  readonly onClose: () => void;
+}
+
+export function SearchDialog({ query, onType, onClose }: Properties): JSX.Element {
   const dialog = useRef<HTMLDialogElement>(null);
   const [allEntries, setAllEntries] = useState<readonly SearchIndexEntry[] | null>(null);
-  const [query, setQuery] = useState("");
   const [selectedIndex, setSelectedIndex] = useState(0);
   useEffect(() => {
     dialog.current?.showModal();
+    dialog.current?.querySelector("input")?.setSelectionRange(query.length, query.length);
     void loadEntries().then((results) => setAllEntries([...results, ...protocolEntries]));
   }, []);
   const result = useMemo(() => search(allEntries ?? [], query), [allEntries, query]);
@@ -171,7 +175,7 @@ export function SearchDialog({ onClose }: { onClose: () => void }): JSX.Element 
     );
   };
   const changeQuery = (text: string): void => {
-    setQuery(text);
+    onType(text);
     setSelectedIndex(0);
   };
   return (

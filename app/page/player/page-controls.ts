@@ -78,7 +78,6 @@ export class PageControls extends Controls {
     extraButton?: HTMLElement,
   ) {
     super(1, actions, extraButton);
-    // Play comes first, so that it does not move when the other buttons appear.
     this.element.prepend(this.element.querySelector(".dlp-play")!);
     const track = html("div", { class: "dlp-track" });
     this.scrub.replaceWith(track);

@@ -97,7 +97,6 @@ export class PagePlayer extends Player {
     this.shell = new PlayerShell(this.root, this.body, this.panes.element, this.controls, {
       drawnModel: () => this.model,
       unfoldedModel: () => this.unfoldedModel,
-      onSliderResize: () => this.showLandmarks(),
       onToggleCode: hooks.onToggleCode,
     });
     this.story = original.narration && this.createStory(savedState?.story);
@@ -326,9 +325,10 @@ export class PagePlayer extends Player {
     return this.root.isConnected && !this.isDestroyed;
   }
 
-  /** The bottom edge of the drawing and its slots, in viewport coordinates. */
+  /** The bottom edge of the drawing, its slots and the words on how the run ends, in viewport coordinates. */
   get bottom(): number {
-    return Math.max(this.story?.foot.getBoundingClientRect().bottom ?? -Infinity, this.shell.bottom);
+    const words = this.story?.foot ?? this.notes.querySelector(".bad");
+    return Math.max(words?.getBoundingClientRect().bottom ?? -Infinity, this.shell.bottom);
   }
 
   focus(): void {

@@ -1,7 +1,7 @@
 /**
  * The page's additions to the player's CSS, within its shadow root. `--player-size` is the font size in presentation
  * mode, and `--player-height` is the drawing's height (style/player.css). `offer` is the "What if" panel, `dlp-own` its
- * button, and `dlp-ways` the navigation buttons. `data-quiet` collapses the controls until the first interaction.
+ * button, and `dlp-ways` the navigation buttons. `data-quiet` hides the rarer controls until the first interaction.
  */
 export const pageStyle = `
 .dlp{font-size:var(--player-size,13px);border-radius:0}
@@ -26,7 +26,7 @@ export const pageStyle = `
 .dlp-row .dlp-now span{flex:none}
 .dlp-row .dlp-now strong{overflow:hidden;text-overflow:ellipsis}
 .dlp-row .dlp-now strong.bad{white-space:normal}
-.dlp[data-quiet] :is(.dlp-bar>button:not(.dlp-play,.dlp-own),.dlm-sliders){display:none}
+.dlp[data-quiet] .dlm-sliders{display:none}
 .dlp[data-quiet] .dlp-ways{visibility:hidden}
 .dlp-ways{display:flex;align-items:center;gap:4px;color:var(--dl-soft)}
 .dlp-ways button{height:max(26px,1.6em);min-width:28px;flex:none;white-space:nowrap;border-radius:7px}
@@ -99,7 +99,6 @@ export const pageStyle = `
 .dlp-bar{column-gap:4px;padding-inline:8px}
 .dlp-bar>button{margin-top:0;padding:0 4px}
 .dlp-bar .dlp-own{padding:0 7px}
-.dlp[data-quiet] .dlp-own{margin-left:auto}
 .dlp-row{flex-wrap:wrap;justify-content:end}
 .dlp-row .dlp-now{min-width:14em}
 .dlp-now span:first-child{min-width:0}}

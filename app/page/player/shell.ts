@@ -12,8 +12,6 @@ interface ShellActions {
   /** The run's model as drawn, with repetitive steps folded. `unfoldedModel` has all steps. */
   drawnModel(): PlayerModel;
   unfoldedModel(): PlayerModel;
-  /** Called when the timeline slider has become shorter, because more buttons are visible. */
-  onSliderResize(): void;
   readonly onToggleCode: (() => void) | undefined;
 }
 
@@ -34,7 +32,7 @@ export class PlayerShell {
     private readonly body: HTMLElement,
     private readonly panes: HTMLElement,
     controls: PageControls,
-    private readonly actions: ShellActions,
+    actions: ShellActions,
   ) {
     const save = async (type: "svg" | "png"): Promise<void> =>
       (await import("./save-image")).saveDiagramImage(actions.unfoldedModel().layout, type);
@@ -58,7 +56,7 @@ export class PlayerShell {
     return this.root.hasAttribute("data-quiet");
   }
 
-  /** Hides all controls but Play, the slider and "What if …", until the first interaction or keyboard focus. */
+  /** Hides the controls beyond the first row, until the first interaction or keyboard focus. */
   collapseControls(): void {
     this.root.toggleAttribute("data-quiet", true);
     // Expanding on pointerdown would move the target before the click completes.
@@ -69,9 +67,7 @@ export class PlayerShell {
   }
 
   expandControls(): void {
-    if (!this.areControlsCollapsed) return;
     this.root.removeAttribute("data-quiet");
-    this.actions.onSliderResize();
   }
 
   showSlot(name: "offer" | "code", isOpen: boolean): void {

@@ -81,13 +81,26 @@ function Note({ text }: { text: string }): JSX.Element {
   );
 }
 
+/** The page scrolls to an opened run, so the second half of a double click would land on something else. */
+function ignoreSecondClick(): void {
+  const onClick = (event: MouseEvent): void => {
+    if (event.detail < 2) return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  addEventListener("click", onClick, { capture: true, once: true });
+}
+
 function PlayableTable({ value, whatIf }: { value: VerdictTableData; whatIf: WhatIf }): JSX.Element {
   const { heads: headers, numeric, cells, caption, runs, notes = [] } = value;
   // The player closes if its run is no longer in the table.
   const { player, model } = whatIf.activatedPlayer.value ?? {};
   const activeRun = runs.find(({ name }) => name === player);
   // The command "answer" scrolls to the player and focuses it.
-  const play = ({ name }: PlayableRun): Promise<void> => whatIf.activatePlayer(name, { kind: "answer" });
+  const play = ({ name }: PlayableRun): Promise<void> => {
+    ignoreSecondClick();
+    return whatIf.activatePlayer(name, { kind: "answer" });
+  };
   const isAlone = headers.length === 0;
   const renderText = (text: string, row: number, column: number): JSX.Element | string => {
     const run = runs.find((item) => item.row === row && item.column === column);

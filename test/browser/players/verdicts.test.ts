@@ -1,7 +1,7 @@
 /** A table of verdicts: a click plays that verdict's run, which can be changed and sent like any other. */
 import { expect, test } from "vitest";
 import { cellOf, expectOnce, open, poll, run, type } from "../support/harness";
-import { openMore } from "../support/player-parts";
+import { isInWindow, openMore } from "../support/player-parts";
 import { button, change, copied, opened, playerIn, seen, sender, server, stageOf } from "../support/two-readers";
 
 const code = `import { crashEverywhere, rowStore, sequential, show } from "distlab";
@@ -55,4 +55,20 @@ test("a lone ✗ of an edited Raft opens narrated, with its logs and the details
   await poll(() => cell.locator("[data-logs]").textContent()).toContain("term 2");
   await button(cell, "Show details").click();
   await button(cell, "Step forward").waitFor();
+});
+
+const longElection = `import { changRoberts, show, simulate, verdict } from "distlab";
+const run = simulate({ protocol: changRoberts({ members: 6 }) });
+show(verdict(false, { text: "too slow", run, outcome: () => "the client still waits" }));`;
+
+test("a ✗ that opens as a diagram shows its closing words in a small window", { timeout: 240_000 }, async () => {
+  const { page } = await open(sender, server, "");
+  await page.setViewportSize({ width: 1366, height: 600 });
+  await page.getByLabel("Title of the new notebook").fill("Long election");
+  await button(page, "New notebook").click();
+  await type(page, "first", longElection);
+  await run(page, "first");
+  const cell = cellOf(page, "first");
+  await button(cell, /✗ too slow/).click();
+  await poll(() => isInWindow(cell.locator(".dlp-notes").getByText("the client still waits"))).toBe(true);
 });

@@ -97,6 +97,18 @@ const controlKeyOf = (control: JsonObject): string =>
 const isSameControl = (first: JsonObject | null, second: JsonObject | null): boolean =>
   first !== null && second !== null && controlKeyOf(first) === controlKeyOf(second);
 
+/** The values of the controls in `own` that differ from those of the same controls in `outputs`, by output index. */
+export function differingValues(
+  own: readonly Output[],
+  outputs: readonly Output[],
+): readonly (readonly [number, Control["value"]])[] {
+  return own.flatMap((output, index) => {
+    const value = controlAt(own, index)?.value;
+    const isSame = isSameControl(controlIn(output), controlIn(outputs[index]));
+    return isSame && value !== undefined && value !== controlAt(outputs, index)?.value ? [[index, value] as const] : [];
+  });
+}
+
 /**
  * A cell's outputs during a rerun for a changed control. New outputs replace old ones by index, so nothing flickers,
  * and a control retains any value that the reader has set since.

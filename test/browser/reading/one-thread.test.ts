@@ -2,6 +2,7 @@
 import { endings, failureNarrator, player, rowStore, sequential, servicePlayer } from "distlab";
 import type { Locator, Page } from "playwright-core";
 import { test } from "vitest";
+import { controlMime } from "../../../app/notebook/display";
 import { makeCourse, shown, type CellSource } from "../support/course";
 import { cellOf, expectOnce, open, outputOf, poll, run, scrollTo, type } from "../support/harness";
 import { context, server, useCourse, useNewReader } from "../support/session";
@@ -15,6 +16,7 @@ const ann = sequential(function* () {
   for (const count of [1, 2, 3]) yield* db.save({ count });
 });
 const counting = endings({ ann, db: rowStore({ count: 0 }) }, {}, (states) => states.db.count).runTo(3);
+const attempts = { control: "choice", initial: 1, value: 1, options: [1, 3], label: "Attempts" };
 const scene = { requests: { view: { perSecond: 20 } }, seconds: 4 };
 
 const cells: readonly CellSource[] = [
@@ -34,10 +36,17 @@ const designs = {
 show(servicePlayer(designs[choice("one", ["one", "many"], { label: "Design" })], ${JSON.stringify(scene)}));`,
     outputs: [shown(servicePlayer({ parts: { machine: { size: "small" } } }, scene).toMimeBundle())],
   },
+  { id: "diagram", source: "// stored", outputs: [shown(player(counting).toMimeBundle())] },
   { id: "drawing", source: "console.log(0);", outputs: printed("0\n") },
   { id: "setting", source: "const timeout = 100;", outputs: [] },
   { id: "silent", source: "const twice = 2 * timeout;", outputs: [] },
   { id: "result", source: "console.log(twice);", outputs: printed("200\n") },
+  {
+    id: "chosen",
+    source: `import { choice } from "distlab";
+console.log(choice(1, [1, 3], { label: "Attempts" }) * timeout);`,
+    outputs: [shown({ [controlMime]: attempts }), ...printed("100\n")],
+  },
   text("questions", "## Questions to test yourself"),
   text("more", "### More questions"),
   text("reading", "## Further reading"),
@@ -113,6 +122,44 @@ test("the note about an edit elsewhere stands above the result, and Restore leav
   await type(page, "drawing", "console.log(1);");
   await cellOf(page, "drawing").locator(".outdated").waitFor();
   await poll(() => page.locator(".run-outdated").innerText()).toBe("Update 1 result");
+});
+
+test("restoring an edit elsewhere keeps the reader's choice, and shows its result", async () => {
+  const page = await visit(first);
+  const cell = cellOf(page, "chosen");
+  await type(page, "setting", "const timeout = 7;");
+  await run(page, "chosen");
+  await cell.getByRole("radio", { name: "3" }).click();
+  await poll(() => outputOf(page, "chosen").innerText()).toContain("21");
+  await cell.getByRole("button", { name: "Restore" }).click();
+  await poll(() => outputOf(page, "chosen").innerText()).toContain("300");
+  expectOnce(await cell.getByRole("radio", { name: "3" }).isChecked()).toBe(true);
+  await poll(() => cell.locator(".outdated").count()).toBe(0);
+});
+
+test("the slider stays where it is when a player is first used", async () => {
+  const cell = cellOf(await visit(first), "diagram");
+  await scrollTo(cell);
+  const slider = cell.locator(".dlp-track");
+  const box = await slider.boundingBox();
+  await slider.click();
+  await cell.getByRole("button", { name: "More" }).waitFor();
+  expectOnce(await slider.boundingBox()).toMatchObject({ x: box!.x, width: box!.width });
+});
+
+test("the search keeps the letters that are typed while it loads", async () => {
+  const page = await visit(first);
+  let resolve = (): void => undefined;
+  const typed = new Promise<void>((done) => (resolve = done));
+  await page.route(/search-dialog/, (route) => typed.then(() => route.continue()));
+  await page.keyboard.type("/eigth");
+  for (const key of ["Backspace", "Backspace", "h"]) await page.keyboard.press(key);
+  expectOnce(await page.locator("dialog[open]").count()).toBe(0);
+  resolve();
+  const box = page.getByRole("combobox", { name: /^Search/ });
+  await box.waitFor();
+  await page.keyboard.type("t");
+  await poll(() => box.inputValue()).toBe("eight");
 });
 
 test("a look into a lab does not replace the chapter on the first page", async () => {

@@ -1,6 +1,7 @@
 /** The part of `OpenChapter` that chapter commands (restore, copy a link, …) depend on. */
 import type { ChapterDocument } from "./document";
 import type { Freshness } from "../running/freshness";
+import type { RedrawScheduler } from "../running/rerun-on-control";
 import type { Runner } from "../running/runner";
 import type { Saver } from "../saving/saver";
 
@@ -20,6 +21,7 @@ export interface ChapterContext {
   readonly hasCourseApi: boolean;
   readonly document: ChapterDocument;
   readonly runner: Runner;
+  readonly redraw: RedrawScheduler;
   readonly saver: Saver;
   /** Tracks which outputs are out of date. */
   readonly freshness: Freshness;

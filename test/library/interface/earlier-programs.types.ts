@@ -28,6 +28,8 @@ import type {
   RaftElectionState,
   Run,
   RunChange,
+  ServiceParts,
+  ServicePlayerOptions,
   SpaceTimeOptions,
   StoryEnding,
   Traced,
@@ -37,9 +39,11 @@ import type {
 import { expectTypeOf } from "vitest";
 import type { CapstonePart } from "../../../lib/grade/capstone";
 import type { ChallengeExerciseOptions } from "../../../lib/grade/checks/challenge";
+import type { LabStage } from "../../../lib/grade/checks/lab-options";
 import type { RunOptions } from "../../../lib/grade/checks/run-checks";
 import type { Exercise } from "../../../lib/grade/exercise";
 import type { ExplainOptions } from "../../../lib/grade/feedback/explain";
+import type { LadderStep } from "../../../lib/grade/result";
 import type { TraceJudgement } from "../../../lib/real/judge";
 import type { SeedsFound } from "../../../lib/seeds/report";
 import type { Timing } from "../../../lib/seeds/timing";
@@ -143,3 +147,12 @@ export const copyOfRun = (run: WithoutUndecided<Run>): Run => run;
 export const copyOfSeeds = (found: WithoutUndecided<SeedsFound>): SeedsFound => found;
 export const copyOfExploration = (exploration: WithoutUndecided<Exploration>): Exploration => exploration;
 export const copyOfJudgement = (judgement: WithoutUndecided<TraceJudgement>): TraceJudgement => judgement;
+
+export function copyOfWebServers({ size, balancer = "none" }: NonNullable<ServiceParts["web"]>): ServiceParts {
+  expectTypeOf(balancer).toExtend<string>();
+  return { web: { size, balancer } };
+}
+
+export const copyOfPlayerOptions = ({ begin = "start" }: ServicePlayerOptions): ServicePlayerOptions => ({ begin });
+export const copyOfStage = (stage: Omit<LabStage, "complaints">): LabStage => stage;
+export const copyOfLadderStep = (step: Omit<LadderStep, "group" | "text">): LadderStep => step;

@@ -66,6 +66,14 @@ test.each(formatsFrom(7))("format %i: practice, and a hint that was opened out o
     expect(mark(readProblem({ kind, given }), answer).isRight).toBe(true);
 });
 
+test.each(formatsFrom(15))("format %i: a complaint's next hint follows the one that was opened", async (format) => {
+  const learner = copyOf(`${format}/learner`);
+  const { attempts } = workIn(new DiskStore({ course: learner, learner }));
+  const complaint = { number: 2, stage: 1, goal: "Read less", hints: ["first", "second", "third"] };
+  const open = await attempts.hintOfComplaint("03-building-blocks/wrong-gate", complaint, false);
+  expect(open).toEqual(["first", "second"]);
+});
+
 test.each(formatsFrom(7))("format %i: a cell that both sides have edited is merged by lines", async (format) => {
   const [course, learner] = [copyOf(`${format}/course`), copyOf(`${format}/learner`)];
   const edit = (folder: string, source: string) => {

@@ -66,6 +66,8 @@ async function work(store: Store): Promise<void> {
   await records.predict(`${chapter}/x`, { answer: "never", confidence: 0.8 });
   await records.withEarnedTasks([{ id: chapter, exercises: [{ id, points: 10, best: 10 }], predictions: [] }]);
   await attempts.hint(`${chapter}/idempotent-receiver`, false, { hintOrder: [2] });
+  const complaint = { number: 2, stage: 1, goal: "Read less", hints: ["Look.", "Look again."] };
+  await attempts.hintOfComplaint("03-building-blocks/wrong-gate", complaint, false);
   const problem = roundOf(kindOf(`${chapter}/retries`), 1)[0]!;
   const answered = { answer: mark(problem, []).right, isRight: true, isInRound: true, at: new Date().toISOString() };
   await records.addPracticeAttempt({ id: problem.kind, given: problem.given, ...answered });

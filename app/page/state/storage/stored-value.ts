@@ -1,9 +1,11 @@
 /** A JSON value in localStorage, shared between tabs. It may contain maps and sets. */
 
-const replacer = (_: string, value: unknown): unknown => {
+/** It reads the field itself, because Vega-Lite gives every set a `toJSON`, which has already made `json` a string. */
+function replacer(this: Readonly<Record<string, unknown>>, key: string, json: unknown): unknown {
+  const value = this[key];
   if (value instanceof Map) return { $map: [...value] };
-  return value instanceof Set ? { $set: [...value] } : value;
-};
+  return value instanceof Set ? { $set: [...value] } : json;
+}
 
 const reviver = (_: string, value: unknown): unknown => {
   if (typeof value !== "object" || value === null) return value;

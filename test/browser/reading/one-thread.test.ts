@@ -124,7 +124,7 @@ test("the note about an edit elsewhere stands above the result, and Restore leav
   await poll(() => page.locator(".run-outdated").innerText()).toBe("Update 1 result");
 });
 
-test("restoring an edit elsewhere keeps the reader's choice, and shows its result", async () => {
+test("restoring an edit elsewhere keeps the reader's choice, and Undo brings the earlier result back", async () => {
   const page = await visit(first);
   const cell = cellOf(page, "chosen");
   await type(page, "setting", "const timeout = 7;");
@@ -135,6 +135,9 @@ test("restoring an edit elsewhere keeps the reader's choice, and shows its resul
   await poll(() => outputOf(page, "chosen").innerText()).toContain("300");
   expectOnce(await cell.getByRole("radio", { name: "3" }).isChecked()).toBe(true);
   await poll(() => cell.locator(".outdated").count()).toBe(0);
+  await cell.getByRole("button", { name: "Undo" }).click();
+  await poll(() => outputOf(page, "chosen").innerText()).toContain("21");
+  await cell.getByText("Uses your change").waitFor();
 });
 
 test("the slider stays where it is when a player is first used", async () => {

@@ -36,7 +36,7 @@ function typeAhead(event: KeyboardEvent): void {
   if (event.key === "Escape") query.value = null;
   else if (event.key === "Backspace") query.value = typed.slice(0, -1);
   else if (event.key.length === 1) query.value = typed + event.key;
-  else return;
+  else if (event.key !== "Enter") return;
   event.preventDefault();
   event.stopPropagation();
 }

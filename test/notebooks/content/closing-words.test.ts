@@ -44,7 +44,7 @@ test("chapter 02's till that waits for ever says why the clock stops", () => {
   const { run, narrator } = crossesOf("02-eight-fallacies", "lost-message").at(-1)!;
   const { text } = narrate(run!, narrator!).stops.at(-1)!;
   expect(text).toContain("The till waits for ever");
-  expect(text).toContain(`Nothing happens after ${(run as Run).endedAtMs} ms, so the simulation stops there.`);
+  expect(text).toContain(`The run ends at ${(run as Run).endedAtMs} ms, since nothing else can ever happen.`);
 });
 
 test("chapter 06's two lost heartbeats end with A's false alarm", () => {

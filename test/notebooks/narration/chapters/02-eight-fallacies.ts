@@ -67,7 +67,7 @@ export const story: Story = {
       ({ state }, sold, taken) => state("till").sold === +sold && state("store").left === 100 - +taken,
     ],
     [
-      /Nothing happens after (\d+) ms, so the simulation stops there\./,
+      /The run ends at (\d+) ms, since nothing else can ever happen\./,
       ({ run, at }, ms) => run.why !== "time" && Math.round(at) === +ms,
     ],
     [

@@ -91,7 +91,7 @@ const expected: Readonly<Record<string, Expected>> = {
   "You are a server": oneProblem("practise-you-are-a-server"),
   "Sam's booking": {
     cells: ["cut-figure", "sam-and-ben", "logs"],
-    questions: [["What should A tell Sam", /committed/]],
+    questions: [["What should A tell Sam", /A is right to say nothing/]],
   },
 };
 

@@ -13,8 +13,9 @@ import type { WrongAnswer } from "../../grading/answers/mistakes";
 
 const clicksMost = 6;
 
-/** An answer to `freezer-alarm` is two lists of names, so none of its lines runs. */
-const hasLines = (id: string): boolean => id !== "01-why-distribute/freezer-alarm";
+/** An answer to these is only lists of names, so none of its lines runs. */
+const listsOnly = new Set(["01-why-distribute/freezer-alarm", "19-real-systems/four-customers"]);
+const hasLines = (id: string): boolean => !listsOnly.has(id);
 
 const checked = ({ id, source }: WrongAnswer) => grading.checkFile({ root, id, source, types: false, lines: true });
 

@@ -156,6 +156,7 @@ function rankEntries(
     // A match in the chapter's name alone is not enough; it only affects ranking.
     if (Object.values(match).every((fields) => fields.join() === "chapter")) return [];
     const adjacentPairCount = pairs.filter((pair) => `${name}|${heading}|${detail}`.includes(pair)).length;
+    // A short answer's first entry is its title, and its id is "q-" and its topic, as in q-zookeeper.
     const isTitle = entry.kind === "question" && entries[(id as number) - 1]?.chapter !== entry.chapter;
     const nameRank = name === phrase ? (entry.kind === "term" ? 2 : 1) : 0;
     const exactNameRank = isTitle && chapter === ` q${phrase}` ? 3 : nameRank;

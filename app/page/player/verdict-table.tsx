@@ -96,9 +96,9 @@ function PlayableTable({ value, whatIf }: { value: VerdictTableData; whatIf: Wha
   // The player closes if its run is no longer in the table.
   const { player, model } = whatIf.activatedPlayer.value ?? {};
   const activeRun = runs.find(({ name }) => name === player);
-  // The command "answer" scrolls to the player and focuses it.
   const play = ({ name }: PlayableRun): Promise<void> => {
     ignoreSecondClick();
+    // The command "answer" scrolls to the player and focuses it.
     return whatIf.activatePlayer(name, { kind: "answer" });
   };
   const isAlone = headers.length === 0;

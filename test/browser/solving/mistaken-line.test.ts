@@ -13,7 +13,7 @@ import type { WrongAnswer } from "../../grading/answers/mistakes";
 
 const clicksMost = 6;
 
-/** An answer to these is only lists of names, so none of its lines runs. */
+/** The answers to these exercises are only lists of names, so a check runs none of their lines. */
 const listsOnly = new Set(["01-why-distribute/freezer-alarm", "19-real-systems/four-customers"]);
 const hasLines = (id: string): boolean => !listsOnly.has(id);
 

@@ -1,6 +1,9 @@
 /** A JSON value in localStorage, shared between tabs. It may contain maps and sets. */
 
-/** It reads the field itself, because Vega-Lite gives every set a `toJSON`, which has already made `json` a string. */
+/**
+ * Writes maps and sets as lists. Vega-Lite adds `toJSON` to all sets, so `JSON.stringify` passes a set here as a string.
+ * The set itself is still in the parent object, `this`.
+ */
 function replacer(this: Readonly<Record<string, unknown>>, key: string, json: unknown): unknown {
   const value = this[key];
   if (value instanceof Map) return { $map: [...value] };

@@ -13,7 +13,7 @@ const SearchDialog = lazyComponent(async () => {
   try {
     return (await import("./search-dialog")).SearchDialog;
   } catch (error) {
-    // An open search without a dialog would keep the reader's keys.
+    // Close the search, or `typeAhead` would go on taking every key from the page.
     query.value = null;
     throw error;
   }

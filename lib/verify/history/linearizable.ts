@@ -2,6 +2,7 @@
 import type { Operation } from "../../protocol";
 import { isExplanationRead } from "../deterministic-limits";
 import { realMs } from "../../step/real-clock";
+import { withoutInheritedRules } from "./copied-models";
 import { explanationBudget, untilTime } from "./effort";
 import { searchForward } from "./forward";
 import type { Outcome } from "./forward";
@@ -42,6 +43,7 @@ export function checkLinearizable(
   model: HistoryModel = defaultModel,
   options: HistoryOptions = {},
 ): LinearizabilityVerdict {
+  model = withoutInheritedRules(model);
   const startMs = realMs();
   const limits = limitsOf(options);
   const { timeLimitMs, configurationsMax, unit } = limits;

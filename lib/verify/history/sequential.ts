@@ -3,6 +3,7 @@ import type { Operation } from "../../protocol";
 import { realMs } from "../../step/real-clock";
 import { accessesOf, isAccess } from "./accesses";
 import { smallestConflict, someSourcesFit } from "./causal-search";
+import { withoutInheritedRules } from "./copied-models";
 import { explanationBudget, untilTime } from "./effort";
 import { minimiseFailing } from "../delta-debugging";
 import { searchInterleaving, sessionsOf } from "./interleave";
@@ -50,7 +51,7 @@ export function checkSequential(
   modelOrOptions: HistoryModel | (HistoryOptions & ModelOptions) = {},
   options: HistoryOptions = {},
 ): SequentialVerdict {
-  if (isModel(modelOrOptions)) return checkWithModel(history, modelOrOptions, options);
+  if (isModel(modelOrOptions)) return checkWithModel(history, withoutInheritedRules(modelOrOptions), options);
   const { initial = null, ...limits } = { ...modelOrOptions, ...options };
   return checkWithModel(history, models.keyValue({ initial }), limits);
 }

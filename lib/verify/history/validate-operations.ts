@@ -7,6 +7,7 @@
 import { canonical } from "../../model/data";
 import { formatForError } from "../../options/errors";
 import type { Data, Operation } from "../../protocol";
+import { noteBuiltInRules } from "./copied-models";
 import { wasRefused } from "./events";
 import type { HistoryModel } from "./model";
 import type { Fields } from "./operations";
@@ -72,6 +73,7 @@ export function withShapes<Model extends { readonly initial: Data; readonly part
 ): Model {
   scopes.set(stepOf(model), scope);
   if (model.partition) partitions.add(model.partition);
+  noteBuiltInRules(model);
   return model;
 }
 

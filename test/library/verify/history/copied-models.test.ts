@@ -1,0 +1,59 @@
+/** A copy of a built-in model that replaces `apply` or `next` is judged by the new rule. */
+import { describe, expect, test } from "vitest";
+import type { Data, Operation } from "../../../../lib/protocol";
+import { checkLinearizable } from "../../../../lib/verify/history/linearizable";
+import type { DeterministicModel, HistoryModel } from "../../../../lib/verify/history/model";
+import { models } from "../../../../lib/verify/history/models";
+import { checkSequential } from "../../../../lib/verify/history/sequential";
+import { read, write } from "./histories";
+
+/** One client's calls, one after the other. */
+const inTurn = (...calls: (readonly [operation: Data, result: Data])[]): Operation[] =>
+  calls.map(([operation, result], at) => ({ client: "A", operation, result, invoked: 2 * at, returned: 2 * at + 1 }));
+
+type Call = { kind: string; value: Data };
+const keepsLargest: DeterministicModel["apply"] = (state, operation) => {
+  const { kind, value } = operation as Call;
+  return kind === "read" ? { state, result: state } : { state: Math.max(Number(state), Number(value)) };
+};
+const lastInFirstOut: DeterministicModel["apply"] = (state, operation) => {
+  const [items, { kind, value }] = [state as Data[], operation as Call];
+  return kind === "enqueue" ? { state: [...items, value] } : { state: items.slice(0, -1), result: items.at(-1)! };
+};
+const readResets: DeterministicModel["apply"] = (state, operation) =>
+  (operation as Call).kind === "read" ? { state: 0, result: state } : { state: Number(state) + 1 };
+
+const twoWrites = (found: Data) => inTurn([write(2), null], [write(1), null], [read(), found]);
+const twoItems = (taken: Data) =>
+  inTurn([{ kind: "enqueue", value: 1 }, null], [{ kind: "enqueue", value: 2 }, null], [{ kind: "dequeue" }, taken]);
+const twoReads = (found: Data) => inTurn([{ kind: "increment" }, null], [read(), 1], [read(), found]);
+
+const cases = [
+  { name: "register", apply: keepsLargest, history: twoWrites, builtIn: 1, own: 2 },
+  { name: "compareAndSet", apply: keepsLargest, history: twoWrites, builtIn: 1, own: 2 },
+  { name: "keyValue", apply: keepsLargest, history: twoWrites, builtIn: 1, own: 2 },
+  { name: "queue", apply: lastInFirstOut, history: twoItems, builtIn: 1, own: 2 },
+  { name: "counter", apply: readResets, history: twoReads, builtIn: 1, own: 0 },
+] as const;
+
+describe.each([checkLinearizable, checkSequential])("$name", (check) => {
+  test.each(cases)("a copy of $name follows its own `apply` or `next`", ({ name, apply, history, builtIn, own }) => {
+    const next = (state: Data, operation: Data, result: Data | undefined) => {
+      const outcome = apply(state, operation, "A");
+      return outcome.result === undefined || outcome.result === result ? [outcome.state] : [];
+    };
+    const accepted = (model: object) =>
+      [builtIn, own].filter((result) => check(history(result), model as HistoryModel).verdict !== "violation");
+    expect(accepted({ ...models[name]() })).toEqual([builtIn]);
+    expect(accepted({ ...models[name](), apply })).toEqual([own]);
+    expect(accepted({ ...models[name](), next })).toEqual([own]);
+  });
+});
+
+test("a copy with its own `apply` keeps its own shortcuts, and the inherited words", () => {
+  const asked: Data[] = [];
+  const readOnly = (operation: Data) => asked.push(operation) < 0;
+  const { why } = checkLinearizable(twoWrites(1), { ...models.register(), apply: keepsLargest, readOnly });
+  expect(asked).toContainEqual(read());
+  expect(why).toContain("A read 1");
+});

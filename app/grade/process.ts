@@ -113,10 +113,11 @@ function collectOutput(stream: Readable, maxBytes: number, onOverflow: () => voi
 function residentMb(pid: number | undefined, depth = 0): number {
   if (process.platform !== "linux" || pid === undefined || depth > 8) return 0;
   try {
-    const pages = Number(readFileSync(`/proc/${pid}/statm`, "utf8").split(" ")[1] ?? 0);
+    // Not `statm`, which counts pages: their size is 4 kB on x86, but 16 or 64 kB on some ARM machines.
+    const kilobytes = Number(/^VmRSS:\s*(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1] ?? 0);
     const children = readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").trim();
     const childPids = children === "" ? [] : children.split(" ").map(Number);
-    return childPids.reduce((sum, child) => sum + residentMb(child, depth + 1), (pages * 4096) / 1024 / 1024);
+    return childPids.reduce((sum, child) => sum + residentMb(child, depth + 1), kilobytes / 1024);
   } catch {
     return 0;
   }

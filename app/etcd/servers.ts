@@ -109,8 +109,8 @@ export class EtcdServers {
 
   /** Waits until a server is the leader, and returns its name. */
   async waitForLeader(timeoutMs: number): Promise<string> {
-    const attempts = Math.ceil(timeoutMs / 20);
-    for (let attempt = 0; attempt < attempts && !this.ended; attempt++) {
+    const deadlineMs = performance.now() + timeoutMs;
+    while (performance.now() < deadlineMs && !this.ended) {
       for (const { name, gateway, child } of this.members) {
         if (child !== undefined && (await statusOf(gateway))?.isLeader === true) return name;
       }

@@ -30,7 +30,7 @@ export function protocolName(path: string): string {
 }
 
 /**
- * The files whose exports the cells' `code` calls, the most called first.
+ * The files whose exports the cells' `code` imports, the most called first.
  * @param files the protocols' source files, with names such as `raft-election.ts`
  */
 export function filesUsedBy<File extends { name: string; text: string }>(code: string, files: readonly File[]): File[] {
@@ -38,11 +38,12 @@ export function filesUsedBy<File extends { name: string; text: string }>(code: s
   // false match can only change which files are suggested.
   const importedNames: readonly string[] =
     [...code.matchAll(/import\s*\{([^}]*)\}\s*from\s*"distlab"/g)].join(" ").match(/\w+/g) ?? [];
-  const countCalls = ({ text }: File): number => {
+  // An imported name counts once more than it is called, so that a property, which is only passed on, counts too.
+  const countUses = ({ text }: File): number => {
     const names = [...text.matchAll(/^export (?:const|function) (\w+)/gm)].map(([, name]) => name!);
     return names.reduce((sum, name) => sum + (importedNames.includes(name) ? code.split(`${name}(`).length : 0), 0);
   };
-  const calls = new Map(files.map((file) => [file, countCalls(file)]));
+  const calls = new Map(files.map((file) => [file, countUses(file)]));
   const usedFiles = files.filter((file) => calls.get(file)! > 0).toSorted((a, b) => calls.get(b)! - calls.get(a)!);
   // Cells call no export of `raft.ts`, although it has the rules that `raft()` runs.
   const isRaft = importedNames.includes("raft") && /^raft(?:\/|-client)/.test(usedFiles[0]?.name ?? "");

@@ -160,7 +160,10 @@ export async function isExerciseStarted(context: CheckContext, id: string): Prom
   return answerBytes ? !isUntouched(id, answerBytes.toString(), stubBytes?.toString()) : false;
 }
 
-/** Hashes the text of `--seed-from` to an offset for all seeds. */
+/**
+ * Hashes the text of `check --seed-from` to an offset for all seeds. `grade` has another hash, `seedOffsetOf`, so the
+ * same text gives other runs there.
+ */
 export function seedOffset(text: string | undefined): number {
   if (text === undefined) return 0;
   return createHash("sha256").update(text).digest().readUInt32BE(0) % 1_000_000_000;

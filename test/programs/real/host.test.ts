@@ -252,16 +252,26 @@ test("while the disk stands still, nothing is acknowledged, and so much is read 
   const socket = connect(address);
   socket.on("error", () => undefined);
   socket.write(encodeFrame(encodeHello("test", "A")));
-  for (let id = 1; id <= total; id++) {
-    const parcels = [{ from: "B", to: "A", id, message: id }];
-    if (!socket.write(encodeFrame(encodeParcels(parcels)))) await new Promise((resolve) => setImmediate(resolve));
+  const frames = Array.from({ length: total }, (_, index) =>
+    encodeFrame(encodeParcels([{ from: "B", to: "A", id: index + 1, message: index + 1 }])),
+  );
+  // Each message leaves two things that wait, a save and an answer, and reading pauses above 20,000 of them.
+  const limit = 10_000;
+  // The host still handles the rest of the chunk that it has read, and Node reads at most 64 KiB at a time.
+  const framesPerChunk = Math.ceil(65_536 / frames[limit]!.length);
+  try {
+    socket.write(Buffer.concat(frames.slice(0, limit)));
+    await until(() => last() === limit);
+    // The worst case: a full chunk begins at the limit.
+    socket.write(Buffer.concat(frames.slice(limit)));
+    await until(() => last() > limit);
+    await new Promise((resolve) => setTimeout(resolve, 200));
+    expect(last()).toBeLessThanOrEqual(limit + framesPerChunk);
+    expect(A.status().counts.sent - before).toBe(0);
+  } finally {
+    // Also after a failure, since `stop` waits for the disk.
+    open();
   }
-  // Each message leaves two things that wait, a save and an answer: at 20,000 of them nothing more is read.
-  await until(() => last() >= 10_000);
-  await new Promise((resolve) => setTimeout(resolve, 200));
-  expect(last()).toBeLessThan(12_000);
-  expect(A.status().counts.sent - before).toBe(0);
-  open();
   await until(() => last() === total);
   await until(() => A.status().counts.sent - before === total);
   socket.destroy();

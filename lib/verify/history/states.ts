@@ -124,8 +124,10 @@ export class StateSpace {
   #changesState(state: number, kind: number): boolean {
     if (++this.#probeCount === maxReadOnlyProbes)
       for (const candidate of this.#assumedReadOnly) this.#revokeReadOnly(candidate);
-    const next = this.next(state, kind);
-    return next !== impossible && next !== state;
+    // Not `next`: it would add each new state and probe that one in turn, without end for a step such as "pay a fee".
+    return this.#outcomes(state, kind).some(
+      (nextState) => this.#stateIds.get(canonical(nextState, `${this.name}: state`)) !== state,
+    );
   }
 
   #revokeReadOnly(kind: number): void {

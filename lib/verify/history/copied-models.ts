@@ -5,23 +5,33 @@
  */
 import type { HistoryModel } from "./model";
 
-const stepFields = ["apply", "next"];
-/** The fields that state a model's rule, or a consequence of it that a checker relies on. */
-const ruleFields = [...stepFields, "prepare", "values", "overwrites", "readOnly"];
+type ModelFields = { readonly [field: string]: object | undefined };
 
-/** The values that built-in models have in their `ruleFields`. */
-const builtInRules = new WeakSet<object>();
+/** The fields that state a model's rule, or a consequence of it that a checker relies on. */
+const ruleFields = ["apply", "next", "prepare", "values", "overwrites", "readOnly"];
+/** The other fields of a model. They are listed because a spread would miss inherited ones and a class's methods. */
+const otherFields = ["name", "initial", "partition", "describe", "perClient", "answers", "describeState"];
+
+/** For each value that a built-in model has in its `ruleFields`, that model. */
+const builtInModels = new WeakMap<object, ModelFields>();
 
 /** Lets `withoutInheritedRules` recognise the fields that a copy has from this built-in model. */
 export function noteBuiltInRules(model: object): void {
-  for (const field of ruleFields) if (field in model) builtInRules.add(Reflect.get(model, field));
+  // A copy, because the user may assign another `apply` to the model itself.
+  const fields: ModelFields = { ...model };
+  for (const field of ruleFields) if (fields[field]) builtInModels.set(fields[field], fields);
 }
 
-/** If `model` has an `apply` or `next` of the user's own, a copy without built-in `ruleFields`. Otherwise `model`. */
+/** `model` without the `ruleFields` that it has from a built-in model whose `apply` or `next` it does not use. */
 export function withoutInheritedRules(model: HistoryModel): HistoryModel {
-  const fields: { readonly [field: string]: object } = { ...(model as object) };
-  const inherited = ruleFields.filter((field) => builtInRules.has(fields[field]!));
-  const hasOwnStep = stepFields.some((field) => fields[field] && !inherited.includes(field));
-  if (!hasOwnStep || inherited.length === 0) return model;
-  return Object.fromEntries(Object.entries(fields).filter(([field]) => !inherited.includes(field))) as never;
+  const fields = Object(model) as ModelFields;
+  const steps = [fields["apply"], fields["next"]].filter((step) => step !== undefined);
+  const usedStep = steps.find((step) => !builtInModels.has(step)) ?? steps[0];
+  const origin = builtInModels.get(usedStep!);
+  const isStale = (field: string): boolean => builtInModels.has(fields[field]!) && fields[field] !== origin?.[field];
+  if (!ruleFields.some(isStale)) return model;
+  const kept = [...ruleFields, ...otherFields].filter((field) => fields[field] !== undefined && !isStale(field));
+  // The user's functions may call a removed one through `this`, so they are bound to `model`.
+  const bound = (value: unknown): unknown => (typeof value === "function" ? value.bind(model) : value);
+  return Object.fromEntries(kept.map((field) => [field, bound(fields[field])])) as never;
 }

@@ -57,3 +57,56 @@ test("a copy with its own `apply` keeps its own shortcuts, and the inherited wor
   expect(asked).toContainEqual(read());
   expect(why).toContain("A read 1");
 });
+
+describe.each([checkLinearizable, checkSequential])("$name, with a stack made from a queue", (check) => {
+  class Stack {
+    constructor() {
+      const { apply: _apply, ...others } = models.queue();
+      Object.assign(this, others);
+    }
+    #step = lastInFirstOut;
+    apply(state: Data, operation: Data) {
+      return this.#step(state, operation, "A");
+    }
+  }
+  const queue = models.queue();
+  test.each<[string, object]>([
+    ["by assignment", Object.assign(models.queue(), { apply: lastInFirstOut })],
+    ["by a prototype", Object.assign(Object.create(queue), { apply: lastInFirstOut })],
+    ["frozen", Object.freeze({ ...queue, apply: lastInFirstOut })],
+    ["as a class", new Stack()],
+    [
+      "whose `next` calls the inherited `apply`",
+      {
+        ...queue,
+        next(this: typeof queue, state: Data[], operation: Call, result: Data) {
+          if (operation.kind === "enqueue") return [this.apply(state, operation, "A").state];
+          return state.at(-1) === result ? [state.slice(0, -1)] : [];
+        },
+      },
+    ],
+  ])("%s", (_how, model) => {
+    const isViolation = (taken: number) => check(twoItems(taken), model as HistoryModel).verdict === "violation";
+    expect([isViolation(1), isViolation(2)]).toEqual([true, false]);
+  });
+});
+
+test("a copy with the `apply` of another built-in model follows that one", () => {
+  const model = { ...models.register(), apply: models.compareAndSet().apply };
+  const swap = (result: boolean) => inTurn([{ kind: "compareAndSet", expected: null, value: 1 }, result]);
+  expect([true, false].map((result) => checkLinearizable(swap(result), model).verdict)).toEqual([
+    "linearizable",
+    "violation",
+  ]);
+});
+
+test("a step that is impossible at first, and then always leads to a new state, does not overflow the stack", () => {
+  // A payment takes all the money, and a refused one costs a fee of 1.
+  const account: DeterministicModel<number> = {
+    initial: 100,
+    apply: (state) => (state > 0 ? { state: 0, result: true } : { state: state - 1, result: false }),
+  };
+  const verdictFor = (...results: boolean[]) =>
+    checkLinearizable(inTurn(...results.map((result) => [{ kind: "pay" }, result] as const)), account).verdict;
+  expect([verdictFor(false, true), verdictFor(true, false)]).toEqual(["violation", "linearizable"]);
+});

@@ -1,4 +1,4 @@
-/** The README's example prints exactly what the README shows. */
+/** The README agrees with what it quotes: its example's output, the benchmarks and chapter 02. */
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -12,6 +12,14 @@ test("the README's program prints the text below it", { timeout: 30_000 }, () =>
   )!;
   const { code } = transformSync(program!, { loader: "ts", format: "cjs" });
   expect(execFileSync(process.execPath, ["-e", code], { cwd, encoding: "utf8" })).toBe(shown);
+});
+
+test("the README's sizes are those of the benchmarks", () => {
+  const [readme, performance] = ["README.md", "docs/performance.md"].map((path) =>
+    readFileSync(join(import.meta.dirname, "../..", path), "utf8"),
+  );
+  const sizes = /^## Measurements$[^]*?^## /m.exec(readme!)![0].match(/ \d+ [kM]B/g)!;
+  expect(sizes.filter((size) => !performance!.includes(size))).toEqual([]);
 });
 
 test("the README's table of the fallacies has the rows of chapter 02 that answer no prediction", () => {

@@ -51,9 +51,10 @@ const timeoutMs = 60_000;
 const remoteScript = (address: string): string => `if (self === top) {
   const $ = (selector) => document.querySelector(selector);
   const unsent = [];
-  let socket, isLeaving;
+  let socket, isLeaving, lastCommand;
   const send = (message) => (socket?.readyState === 1 ? socket.send(JSON.stringify(message)) : unsent.push(message));
-  const report = (error) => send({ pageError: [error, error?.stack].join("\\n") });
+  // In a file, WebKit gives only "Script error.", so the last command says when it happened.
+  const report = (error) => send({ pageError: [error, error?.stack, "last command: " + lastCommand].join("\\n") });
   addEventListener("error", ({ error, message }) => report(error ?? message));
   addEventListener("unhandledrejection", ({ reason }) => {
     if (!isLeaving || !/Importing a module script failed|there is no connection/.test(reason)) report(reason);
@@ -65,6 +66,7 @@ const remoteScript = (address: string): string => `if (self === top) {
     socket.onopen = () => unsent.splice(0).forEach(send);
     socket.onmessage = async ({ data }) => {
       const { id, expression } = JSON.parse(data);
+      lastCommand = expression.slice(0, 200);
       try {
         send({ id, value: await eval(expression) });
       } catch (error) {

@@ -38,13 +38,13 @@ export function filesUsedBy<File extends { name: string; text: string }>(code: s
   // false match can only change which files are suggested.
   const importedNames: readonly string[] =
     [...code.matchAll(/import\s*\{([^}]*)\}\s*from\s*"distlab"/g)].join(" ").match(/\w+/g) ?? [];
-  // An imported name counts once more than it is called, so that a property, which is only passed on, counts too.
+  // The import counts as one use, so that an export that cells never call, such as `raftSafety`, counts too.
   const countUses = ({ text }: File): number => {
     const names = [...text.matchAll(/^export (?:const|function) (\w+)/gm)].map(([, name]) => name!);
     return names.reduce((sum, name) => sum + (importedNames.includes(name) ? code.split(`${name}(`).length : 0), 0);
   };
-  const calls = new Map(files.map((file) => [file, countUses(file)]));
-  const usedFiles = files.filter((file) => calls.get(file)! > 0).toSorted((a, b) => calls.get(b)! - calls.get(a)!);
+  const uses = new Map(files.map((file) => [file, countUses(file)]));
+  const usedFiles = files.filter((file) => uses.get(file)! > 0).toSorted((a, b) => uses.get(b)! - uses.get(a)!);
   // Cells call no export of `raft.ts`, although it has the rules that `raft()` runs.
   const isRaft = importedNames.includes("raft") && /^raft(?:\/|-client)/.test(usedFiles[0]?.name ?? "");
   return isRaft ? [...files.filter(({ name }) => name === "raft.ts"), ...usedFiles] : usedFiles;

@@ -9,7 +9,7 @@ type ModelFields = { readonly [field: string]: object | undefined };
 
 /** The fields that state a model's rule, or a consequence of it that a checker relies on. */
 const ruleFields = ["apply", "next", "prepare", "values", "overwrites", "readOnly"];
-/** The other fields of a model. They are listed because a spread would miss inherited ones and a class's methods. */
+/** All other fields of `ModelBase`, listed because a spread would miss inherited ones and a class's methods. */
 const otherFields = ["name", "initial", "partition", "describe", "perClient", "answers", "describeState"];
 
 /** For each value that a built-in model has in its `ruleFields`, that model. */
@@ -26,12 +26,13 @@ export function noteBuiltInRules(model: object): void {
 export function withoutInheritedRules(model: HistoryModel): HistoryModel {
   const fields = Object(model) as ModelFields;
   const steps = [fields["apply"], fields["next"]].filter((step) => step !== undefined);
+  // A copy may have both `apply` and `next`. The one that the user wrote wins.
   const usedStep = steps.find((step) => !builtInModels.has(step)) ?? steps[0];
   const origin = builtInModels.get(usedStep!);
   const isStale = (field: string): boolean => builtInModels.has(fields[field]!) && fields[field] !== origin?.[field];
   if (!ruleFields.some(isStale)) return model;
   const kept = [...ruleFields, ...otherFields].filter((field) => fields[field] !== undefined && !isStale(field));
-  // The user's functions may call a removed one through `this`, so they are bound to `model`.
+  // Bound to `model`, because a user's `next` may call `this.apply`, which the result no longer has.
   const bound = (value: unknown): unknown => (typeof value === "function" ? value.bind(model) : value);
   return Object.fromEntries(kept.map((field) => [field, bound(fields[field])])) as never;
 }

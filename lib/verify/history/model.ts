@@ -10,6 +10,7 @@
  */
 import type { Data, NodeId, Operation } from "../../protocol";
 
+// List a new field in copied-models.ts too, or a copied model loses it.
 /** The fields shared by deterministic and nondeterministic models. States are plain data. */
 export interface ModelBase<State extends Data, Op extends Data> {
   /** The object's name in reports, for example `register`. Default `object`. */

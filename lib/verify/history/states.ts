@@ -124,7 +124,8 @@ export class StateSpace {
   #changesState(state: number, kind: number): boolean {
     if (++this.#probeCount === maxReadOnlyProbes)
       for (const candidate of this.#assumedReadOnly) this.#revokeReadOnly(candidate);
-    // Not `next`: it would add each new state and probe that one in turn, without end for a step such as "pay a fee".
+    // `this.next` would pass a new state to `stateId`, which calls this method again. For a step that always leads to a
+    // new state, such as subtracting a fee, that recursion would never end.
     return this.#outcomes(state, kind).some(
       (nextState) => this.#stateIds.get(canonical(nextState, `${this.name}: state`)) !== state,
     );

@@ -24,7 +24,7 @@ const scoring = [
   "class/{batch-scores,contents,feedback,formats,frequent-mistakes,scores,similar,written-points}",
   "class/roster/*",
   "class/submissions/{cells,from-a-site,names,read,support-files,times}",
-  "commands/term",
+  "commands/{exporters,term}",
   "labs/{earned-points,judge,verdicts}",
 ];
 const savedWork = [
@@ -35,6 +35,7 @@ const savedWork = [
   "server/copies",
   "kernel/kernelspec",
 ];
+const standing = ["course/{completion,optional-exercises,prediction-questions}"];
 const deadlines = ["course/{chapter-exercises,plan,times}"];
 
 const suites: Record<string, Suite> = {
@@ -42,8 +43,12 @@ const suites: Record<string, Suite> = {
   library: { minutes: 2, sharesProcesses: true, quick: ["**/*"] },
   smoke: { minutes: 10, quick: ["**/*"] },
   notebooks: { minutes: 10 },
-  programs: { minutes: 2, sharesProcesses: true, quick: [...savedWork, ...deadlines, "course/publication"] },
-  grading: { minutes: 10, sharesProcesses: true, quick: scoring },
+  programs: {
+    minutes: 2,
+    sharesProcesses: true,
+    quick: [...savedWork, ...deadlines, ...standing, "course/publication"],
+  },
+  grading: { minutes: 10, sharesProcesses: true, quick: [...scoring, "commands/releases"] },
   browser: { minutes: 4, sharesProcesses: true },
   install: { minutes: 10 },
   search: { minutes: 10, isManual: true },

@@ -1,5 +1,4 @@
 /** `--release` with the course's own labs. */
-// @module-tag release
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parseReleases } from "../../../app/cli/commands/publishing-options";

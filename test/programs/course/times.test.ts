@@ -1,7 +1,7 @@
 /** Times as people, platforms and spreadsheets write them: each is read rightly or refused. */
 import { expect, test } from "vitest";
 import { readRoster } from "../../../app/classroom/roster/people";
-import { deadlineText, readDeadline, readHandInTime, readTimeZone } from "../../../app/course/times/times";
+import { deadlineText, readDeadline, readHandInTime, readTimeZone, weeksAfter } from "../../../app/course/times/times";
 
 test.each([
   ["2027-01-15", "America/New_York", "2027-01-16T04:59:59Z"],
@@ -17,6 +17,13 @@ test.each([
 ])("the deadline %s in %s is %s, and is printed so that it reads the same", (text, zone, instant) => {
   expect(readDeadline(text, zone)).toBe(Date.parse(instant));
   expect(readDeadline(deadlineText(Date.parse(instant), zone), zone)).toBe(Date.parse(instant));
+});
+
+test.each([
+  ["2027-10-25T18:00", "Europe/Berlin", "2027-11-01T17:00Z"],
+  ["2027-03-08T18:00", "America/New_York", "2027-03-15T22:00Z"],
+])("a week after %s in %s, the clocks have changed, and the deadline is still at 18:00", (text, zone, instant) => {
+  expect(weeksAfter(readDeadline(text, zone)!, 1, zone)).toBe(Date.parse(instant));
 });
 
 test.each([

@@ -17,8 +17,6 @@ import type { AnyProtocol, KeyValueOperation, NodeId, Property, RaftOptions } fr
 
 export interface ClusterProtocol {
   readonly name: string;
-  /** Describes the protocol in a few words. */
-  readonly summary: string;
   readonly defaultNodeCount: number;
   /** Creates the protocol of each node, for a cluster of `count` servers. */
   servers(count: number): { readonly [node: NodeId]: AnyProtocol };
@@ -50,14 +48,9 @@ const earlyCommitRaft = raftWith({
   },
 });
 
-function keyValueStore(
-  name: string,
-  summary: string,
-  createProtocol: (options: RaftOptions) => unknown,
-): ClusterProtocol {
+function keyValueStore(name: string, createProtocol: (options: RaftOptions) => unknown): ClusterProtocol {
   return {
     name,
-    summary,
     defaultNodeCount: 5,
     servers: (count) => assignToNodes(nodeNames(count), createProtocol({ ...raftOptions, members: count })),
     client: (servers, operations, pauseMs) =>
@@ -74,11 +67,10 @@ function assignToNodes(nodes: readonly NodeId[], protocol: unknown): { readonly 
 /** A catalogue entry for a protocol that serves no client requests, such as an election. */
 function withoutClients(
   name: string,
-  summary: string,
   defaultNodeCount: number,
   createProtocol: (count: number) => unknown,
 ): ClusterProtocol {
-  return { name, summary, defaultNodeCount, servers: (count) => serversOf(createProtocol(count), count) };
+  return { name, defaultNodeCount, servers: (count) => serversOf(createProtocol(count), count) };
 }
 
 function serversOf(protocol: unknown, count: number): { readonly [node: NodeId]: AnyProtocol } {
@@ -86,25 +78,20 @@ function serversOf(protocol: unknown, count: number): { readonly [node: NodeId]:
 }
 
 export const catalogue: readonly ClusterProtocol[] = [
-  keyValueStore("raft", "a replicated key-value store", raft),
+  keyValueStore("raft", raft),
   {
     name: "raft-paper",
-    summary: "the same with the timeouts of the Raft paper",
     defaultNodeCount: 5,
     // The server and the client that the library's `measureCluster` runs.
     servers: (count) => assignToNodes(nodeNames(count), measuredRaft(count)),
     client: (servers, operations, pauseMs) => asAnyProtocol(measuredClient(servers, operations, pauseMs)),
   },
-  keyValueStore("raft-commits-early", "the same, broken: it commits before a majority has saved", earlyCommitRaft),
-  withoutClients("raft-election", "Raft's elections alone", 5, (members) => raftElection({ members })),
-  withoutClients("bully", "the highest node that is up leads", 5, (members) => bully({ members })),
-  withoutClients("chang-roberts", "an election on a ring", 5, (members) => changRoberts({ members })),
-  withoutClients("two-phase-commit", "a coordinator and participants", 3, (participants) =>
-    twoPhaseCommit({ participants }),
-  ),
-  withoutClients("three-phase-commit", "the same with a phase more", 3, (participants) =>
-    threePhaseCommit({ participants }),
-  ),
+  keyValueStore("raft-commits-early", earlyCommitRaft),
+  withoutClients("raft-election", 5, (members) => raftElection({ members })),
+  withoutClients("bully", 5, (members) => bully({ members })),
+  withoutClients("chang-roberts", 5, (members) => changRoberts({ members })),
+  withoutClients("two-phase-commit", 3, (participants) => twoPhaseCommit({ participants })),
+  withoutClients("three-phase-commit", 3, (participants) => threePhaseCommit({ participants })),
 ];
 
 /** @throws RangeError if the catalogue has no such protocol */

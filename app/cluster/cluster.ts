@@ -1,7 +1,8 @@
 /** A cluster of real processes: starts them, injects faults, and merges their traces. */
 import { randomUUID } from "node:crypto";
-import { mkdir, readdir, readFile, rm } from "node:fs/promises";
+import { mkdir, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { machineClock, mergeTraces, parseTraceFile, traceFileName } from "distlab";
 import type {
   AnyProtocol,
@@ -278,7 +279,7 @@ export class Cluster {
     member.send({ kind: "start" });
     const deadline = this.nowMs + timeoutMs;
     do {
-      await new Promise((resolve) => setTimeout(resolve, 20));
+      await sleep(20);
       await member.refreshStatus();
     } while (member.up && this.nowMs < deadline && !(member.status && isDone(member.status)));
     await member.stop();
@@ -308,10 +309,6 @@ export class Cluster {
       Array.from({ length: startCount }, (_, index) => traceFileName(process, index + 1)),
     );
     return names.filter((name) => existingFiles.has(name));
-  }
-
-  async removeFiles(): Promise<void> {
-    await rm(this.options.folder, { recursive: true, force: true, maxRetries: 5 });
   }
 
   private async startProcess(process: string, job: ProcessJob, nodes: readonly NodeId[]): Promise<void> {

@@ -54,7 +54,5 @@ export type ToProcess =
 export type FromProcess =
   | { readonly kind: "listens"; readonly address: Address }
   | { readonly kind: "status"; readonly status: HostStatus }
-  /** The process has rejected an invalid connection or message. */
-  | { readonly kind: "refused"; readonly why: string }
   | { readonly kind: "stopped" }
   | { readonly kind: "failed"; readonly message: string };

@@ -31,8 +31,6 @@ export class Member {
   paused = false;
   /** The error message, if the process has failed. */
   failure: string | undefined;
-  /** The number of connections and messages that the process has rejected as invalid. */
-  refusals = 0;
   private readonly child: ChildProcess;
   private readonly pauser: ProcessPauser;
   private readonly exited: Promise<void>;
@@ -134,7 +132,6 @@ export class Member {
   private onMessage(message: FromProcess): void {
     if (message.kind === "status") this.status = message.status;
     if (message.kind === "failed") this.failure = message.message;
-    if (message.kind === "refused") this.refusals += 1;
     for (const [settle, kind] of this.pendingReplies)
       if (message.kind === kind || message.kind === "failed") settle(message);
   }

@@ -38,12 +38,7 @@ async function nodesOf({
 }
 
 async function openHost(spec: ProcessSpec): Promise<void> {
-  host = await RealHost.open({
-    ...spec,
-    nodes: await nodesOf(spec),
-    onFailure: fail,
-    onRefusal: (why) => sendToParent({ kind: "refused", why }),
-  });
+  host = await RealHost.open({ ...spec, nodes: await nodesOf(spec), onFailure: fail });
   sendToParent({ kind: "listens", address: await host.listen() });
 }
 

@@ -38,7 +38,6 @@ function fromStore(store: Store): UnnamedProtocol {
     return leaderEpoch === null ? { fields } : { role: "leader", fields };
   };
   return {
-    summary: "a store",
     defaultNodeCount: 3,
     servers(count) {
       const servers = nodeNames(count);
@@ -89,7 +88,6 @@ function fromExploreOptions(setup: ExploreOptions, requestedNodes: number | unde
     );
   }
   return {
-    summary: "a protocol",
     defaultNodeCount: members.length,
     servers: () => allProtocols,
     propertyCheck: { properties: simulation.properties ?? [], nodes: members },

@@ -70,10 +70,6 @@ export class Link {
     this.outbox = new Outbox(options.limits);
   }
 
-  get isConnected(): boolean {
-    return this.connected;
-  }
-
   send(parcel: Parcel): void {
     if (this.delayMs === 0 && this.delayedParcels.length === 0) return this.enqueue(parcel);
     // Never overtake an earlier message, even if `delayMs` has been lowered since.

@@ -72,10 +72,6 @@ export class Transport {
     return Object.hasOwn(this.directory.processOf, node);
   }
 
-  get nodes(): readonly NodeId[] {
-    return Object.keys(this.directory.processOf);
-  }
-
   send(parcel: Parcel): void {
     const { from, to } = parcel;
     if (this.isCut(from, to)) return this.options.onLoss(parcel, "cut");

@@ -1,5 +1,5 @@
 /** Clusters of real processes: faults happen to them, traces tell of it, and nothing is left behind. */
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { spaceTime } from "distlab";
 import { snapshots } from "../../../lib/base/trace/replay";
@@ -172,8 +172,6 @@ test("when it ends, no process is left, paused ones neither", async () => {
   expect(pids.map(isAlive)).toEqual([true, true, true]);
   await cluster.end(false);
   expect(pids.map(isAlive)).toEqual([false, false, false]);
-  await cluster.removeFiles();
-  expect(existsSync(cluster.options.folder)).toBe(false);
 }, 120_000);
 
 test("a server whose disk lost what it had confirmed does not come back, and says why", async () => {

@@ -16,7 +16,6 @@ export type KernelState = "starting" | "idle" | "busy" | "restarting" | "dead";
 
 /** The interface to a kernel's process, implemented by `RunningKernel`. */
 export interface KernelProcessHandle {
-  readonly pid: number;
   /** The Jupyter session id with which the process's messages are sent to pages. */
   readonly session: string;
   /** Resolves when the process accepts requests. */
@@ -83,11 +82,6 @@ export class Kernel {
 
   get isDead(): boolean {
     return this.state === "dead";
-  }
-
-  /** The id of the current process, or null. */
-  get pid(): number | null {
-    return this.currentProcess?.pid ?? null;
   }
 
   /** The recent cell executions with their output messages, for a page that has been reloaded. */

@@ -122,9 +122,4 @@ export class KernelProcess {
       if ((error as NodeJS.ErrnoException).code !== "ESRCH") throw error;
     }
   }
-
-  /** Lets this process end while the kernel runs (the kernel then ends too). */
-  unref(): void {
-    this.#child.unref();
-  }
 }

@@ -56,7 +56,7 @@ export async function freePorts(count: number): Promise<number[]> {
 }
 
 /** A new connection on loopback with free ports and a fresh 256-bit key. */
-export async function createConnection(kernelName = "distlab"): Promise<Connection> {
+export async function createConnection(): Promise<Connection> {
   const [shell, iopub, stdin, control, heartbeat] = await freePorts(5);
   return {
     transport: "tcp",
@@ -68,7 +68,7 @@ export async function createConnection(kernelName = "distlab"): Promise<Connecti
     hb_port: heartbeat!,
     signature_scheme: "hmac-sha256",
     key: randomBytes(32).toString("hex"),
-    kernel_name: kernelName,
+    kernel_name: "distlab",
   };
 }
 

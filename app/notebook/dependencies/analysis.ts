@@ -27,11 +27,8 @@ export function snapshots(cells: readonly CellCode[]): ReadonlyMap<string, Snaps
   return result;
 }
 
-/**
- * The cells that depend on this one, directly or through others, in page order. The cell itself is not among them.
- * @param names restricts the result to cells that depend on these variables of the cell. Default: all its variables
- */
-export function dependents(cells: readonly CellCode[], id: string, names?: readonly string[]): readonly string[] {
+/** The cells that depend on this one, directly or through others, in page order. The cell itself is not among them. */
+export function dependents(cells: readonly CellCode[], id: string): readonly string[] {
   const baseline = snapshots(cells);
   const dependentIds: string[] = [];
   const values: MutableKernelValues = new Map();
@@ -40,7 +37,7 @@ export function dependents(cells: readonly CellCode[], id: string, names?: reado
     if (cell.id !== id && fingerprint !== baseline.get(cell.id)!.fingerprint) dependentIds.push(cell.id);
     if (cell.id !== id) continue;
     for (const [name, value] of values) {
-      if (value.importStatement !== null || names?.includes(name) === false) continue;
+      if (value.importStatement !== null) continue;
       // Pretend that the value has changed, to see which later fingerprints change with it.
       const another = { fingerprint: `another ${value.fingerprint}`, cell: id };
       if (value.cell === id) values.set(name, { ...value, ...another, experiment: undefined });

@@ -173,11 +173,6 @@ test("only what uses a name depends on it", () => {
   expect(depend(slow, "D")).toBe("");
 });
 
-test("one can ask for what depends on some of a cell's names", () => {
-  const cells = notebook("const a = 1, b = 2", "a", "b");
-  expect(dependents(cells, "A", ["b"])).toEqual(["C"]);
-});
-
 test("a hidden dependency stands in the cell's metadata", () => {
   const cells = notebook("writeFile()", "readFile()");
   expect(runs(cells, "B")).toBe("B");

@@ -7,10 +7,7 @@ import type { KernelProcessHandle } from "../../../app/server/kernel";
 /** Lets everything that waits for a settled promise go on. */
 export const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-let nextPid = 0;
-
 export class FakeProcess implements KernelProcessHandle {
-  readonly pid = (nextPid += 1);
   readonly received: Message[] = [];
   stopped = false;
   interrupted = 0;

@@ -32,7 +32,6 @@ export interface NotebookModel {
   /** A digest of the content. */
   readonly hash: string;
   readonly last_modified: string;
-  readonly writable: boolean;
 }
 
 export interface ReadersWork {
@@ -84,15 +83,10 @@ export interface ReadersWork {
   loadNotebook(path: string, withContent: boolean): Promise<NotebookModel>;
   /**
    * @param baseVersion the `hash` of the version that the edit is based on; null if the file must not exist yet,
-   * undefined if the server provides no hashes
+   * undefined to replace any version
    * @returns null, without writing, if the notebook has changed since that version
    */
-  saveNotebook(
-    path: string,
-    content: unknown,
-    baseVersion: string | null | undefined,
-    options?: { readonly keepalive?: boolean },
-  ): Promise<NotebookModel | null>;
+  saveNotebook(path: string, content: unknown, baseVersion: string | null | undefined): Promise<NotebookModel | null>;
   /** Deletes one of the reader's own notebooks, after backing it up in `.distlab/kept/`. */
   deleteNotebook(path: string): Promise<void>;
 }

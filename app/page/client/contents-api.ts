@@ -19,7 +19,6 @@ export interface Version {
 export interface StoredNotebook {
   readonly notebook: Notebook;
   readonly version: Version;
-  readonly writable: boolean;
 }
 
 export type SaveResult =
@@ -32,7 +31,7 @@ const versionOf = ({ hash, last_modified: lastModified }: NotebookModel): Versio
 export async function load(path: string): Promise<StoredNotebook> {
   const model = await (await readersWork()).loadNotebook(path, true);
   if (!isObject(model)) throw new Error(`${path} is not a notebook`);
-  return { notebook: readNotebook(model.content), version: versionOf(model), writable: model.writable !== false };
+  return { notebook: readNotebook(model.content), version: versionOf(model) };
 }
 
 /** The file's present version, without its content. */
@@ -42,14 +41,9 @@ export async function currentVersion(path: string): Promise<Version> {
 
 export const isSameVersion = (left: Version, right: Version): boolean => left.hash === right.hash;
 
-export async function save(
-  path: string,
-  notebook: Notebook,
-  base: Version,
-  options: { keepalive?: boolean } = {},
-): Promise<SaveResult> {
+export async function save(path: string, notebook: Notebook, base: Version): Promise<SaveResult> {
   const content = writeNotebook(notebook);
-  const model = await (await readersWork()).saveNotebook(path, content, base.hash, options);
+  const model = await (await readersWork()).saveNotebook(path, content, base.hash);
   return model === null ? { kind: "newer", stored: await load(path) } : { kind: "saved", version: versionOf(model) };
 }
 

@@ -104,11 +104,8 @@ export const serverWork: ReadersWork = {
   loadNotebook: (path, withContent) =>
     requestJson(`api/contents/${escapePath(path)}?type=notebook&content=${withContent ? 1 : 0}&hash=1`),
   deleteNotebook: (path) => requestJson(`api/contents/${escapePath(path)}`, "DELETE"),
-  saveNotebook: (path, content, base, options = {}) => {
+  saveNotebook: (path, content, base) => {
     const body = { type: "notebook", format: "json", content, ...(base === undefined ? {} : { distlab_base: base }) };
-    return nullOnStatus(
-      409,
-      requestJson<NotebookModel>(`api/contents/${escapePath(path)}`, "PUT", { body, ...options }),
-    );
+    return nullOnStatus(409, requestJson<NotebookModel>(`api/contents/${escapePath(path)}`, "PUT", { body }));
   },
 };

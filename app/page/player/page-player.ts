@@ -307,9 +307,9 @@ export class PagePlayer extends Player {
   }
 
   /** Opens or closes the slot for the code panel. */
-  showCode(isOpen: boolean, redraws = true): void {
+  showCode(isOpen: boolean): void {
     this.shell.showSlot("code", isOpen);
-    if (redraws) this.redrawIfResized();
+    this.redrawIfResized();
   }
 
   /** Marks these events in the diagram and on the slider, replacing the previous marks. */

@@ -17,8 +17,6 @@ export interface Span {
   begunMs: Millis;
   /** When it left the machine. For a write, that is after the wait for replicas. */
   endedMs: Millis;
-  /** When a call's reply reached the caller, who may have stopped waiting. */
-  repliedMs: Millis;
   /** "expired" is a rejection by `dropExpired`. "lost" means that the machine was down, or crashed meanwhile. */
   outcome: "open" | "ok" | "miss" | "rejected" | "expired" | "lost";
 }
@@ -76,7 +74,6 @@ export function openSpan(spans: Span[], name: Span["name"], machine: string, sen
     arrivedMs: Infinity,
     begunMs: Infinity,
     endedMs: Infinity,
-    repliedMs: Infinity,
     outcome: "open",
   };
   spans.push(span);

@@ -66,10 +66,7 @@ export class Trip implements Work, Wait, Writer, Timed {
 
   fire(): void {
     const { machine, task } = this;
-    if (this.reply !== undefined) {
-      if (this.span) this.span.repliedMs = this.world.nowMs;
-      return task.runner.resume(task, this.reply);
-    }
+    if (this.reply !== undefined) return task.runner.resume(task, this.reply);
     const caller = callerOf(task.attempt.machine);
     machine.count(caller, this.meanMs);
     if (this.wasLost) machine.countResent(caller);

@@ -104,9 +104,7 @@ export class Checkout {
   async fileVersions(...revisions: readonly string[]): Promise<ReadonlyMap<string, TreeEntry[]>> {
     const input = `${await this.run("rev-list", "--reverse", "--date-order", ...revisions, "--")}\n`;
     const log = await this.with({ input }).run("diff-tree", "--stdin", "--root", "-c", "-r", "--no-renames", "-z");
-    const versions = new Map<string, TreeEntry[]>();
-    for (const entry of parseEntries(log)) versions.set(entry.path, [...(versions.get(entry.path) ?? []), entry]);
-    return versions;
+    return Map.groupBy(parseEntries(log), ({ path }) => path);
   }
 
   /** The blob ids of a commit's files, by path. */

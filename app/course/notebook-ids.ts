@@ -32,3 +32,9 @@ export const failurePageName = (id: string): string => `failure-${id}`;
 
 /** The inverse of `failurePageName`; null for any other name. */
 export const parseFailurePageName = (name: string): string | null => /^#?failure-([a-z0-9-]+)$/.exec(name)?.[1] ?? null;
+
+/** The fallback title of a notebook or an exercise: "14-raft-election" → "Raft election". */
+export function titleFromId(id: string): string {
+  const words = id.replace(/^\d+-/, "").replaceAll("-", " ");
+  return words.charAt(0).toUpperCase() + words.slice(1);
+}

@@ -19,7 +19,7 @@ import { searchEntriesIn } from "./search-index";
 import type { NotebookSearchEntry } from "./search-index";
 import { parseNotebook } from "../notebook/nbformat";
 import type { Notebook } from "../notebook/nbformat";
-import { hasPage, isShortAnswer } from "./notebook-ids";
+import { hasPage, isShortAnswer, titleFromId } from "./notebook-ids";
 import type { CourseFolders } from "./folders";
 import { questionsIn, withAnswersOf } from "./prediction-questions";
 import type { ChapterQuestion } from "./prediction-questions";
@@ -73,12 +73,6 @@ export interface ExerciseInfo extends ExerciseFacts {
 /** How much to read. A listing skips the search entries, and an overview also the short answers. */
 type ReadScope = "all" | "listing" | "overview";
 
-/** "find-disagreement" → "Find disagreement". */
-export function titleFromSlug(slug: string): string {
-  const words = slug.replace(/^\d+-/, "").replaceAll("-", " ");
-  return words.charAt(0).toUpperCase() + words.slice(1);
-}
-
 const asText = (value: Json | undefined): string | null => (typeof value === "string" && value !== "" ? value : null);
 const asPositiveNumber = (value: Json | undefined): number | null =>
   typeof value === "number" && value > 0 ? value : null;
@@ -100,7 +94,7 @@ function parseExerciseInfo(entry: Json, chapter: string): ExerciseInfo | null {
   if (name === null) return null;
   const id = name.includes("/") ? name : `${chapter}/${name}`;
   const slug = id.slice(id.indexOf("/") + 1);
-  return { id, title: asText(fields["title"]) ?? titleFromSlug(slug), points: asPositiveNumber(fields["points"]) };
+  return { id, title: asText(fields["title"]) ?? titleFromId(slug), points: asPositiveNumber(fields["points"]) };
 }
 
 /** The sorted names, without the extension, of a folder's files with that extension. Empty if the folder is missing. */
@@ -155,7 +149,7 @@ function chapterInfoOf(id: string, notebook: Notebook, scope: ReadScope, courseH
   return {
     id,
     path: `notebooks/${id}.ipynb`,
-    title: asText(fields["title"]) ?? headingOf(notebook) ?? titleFromSlug(id),
+    title: asText(fields["title"]) ?? headingOf(notebook) ?? titleFromId(id),
     question: asText(fields["question"]),
     description: asText(fields["description"]) ?? undefined,
     minutes: asPositiveNumber(fields["minutes"]),
@@ -195,7 +189,7 @@ async function readChapter(path: string, id: string, scope: ReadScope, course: s
     return {
       id,
       path: `notebooks/${id}.ipynb`,
-      title: titleFromSlug(id),
+      title: titleFromId(id),
       ...emptyFields,
       // Without metadata, go by the id: only the course's notebooks have an HTML page.
       own: !hasPage(id),
@@ -328,7 +322,7 @@ export class CourseReader {
     const header = unlistedNames.length === 0 ? {} : readChapterHeader(course, chapter.id);
     const unlisted = unlistedNames.map(async (name) => ({
       id: `${chapter.id}/${name}`,
-      ...((await this.readChecks(`${chapter.id}/${name}`)) ?? { title: titleFromSlug(name), points: null }),
+      ...((await this.readChecks(`${chapter.id}/${name}`)) ?? { title: titleFromId(name), points: null }),
       ...exerciseFactsIn(header, `${chapter.id}/${name}`),
     }));
     return [...chapter.exercises, ...(await Promise.all(unlisted))];

@@ -55,7 +55,7 @@ async function writeAssignments(args: readonly string[], flags: Flags, context: 
       "Name the exercises instead, or grade this week with npx distlab grade --week.",
     );
   const out = resolve(context.cwd, flags.out);
-  const byChapter = groupByChapter(await inChapterOrder(ids, context.root));
+  const byChapter = Map.groupBy(await inChapterOrder(ids, context.root), chapterOf);
   const files = new Map([["nbgrader_config.py", nbgraderConfiguration]]);
   for (const [chapter, exerciseIds] of byChapter) {
     const notebookWith = (solutions: boolean): string =>
@@ -80,12 +80,6 @@ async function inChapterOrder(ids: readonly string[], root: string): Promise<rea
 }
 
 const chapterOf = (id: string): string => id.split("/")[0] ?? id;
-
-function groupByChapter(ids: readonly string[]): Map<string, string[]> {
-  const groups = new Map<string, string[]>();
-  for (const id of ids) groups.set(chapterOf(id), [...(groups.get(chapterOf(id)) ?? []), id]);
-  return groups;
-}
 
 function loadExercises(ids: readonly string[], solutions: boolean, root: string): readonly AssignmentExercise[] {
   return ids.map((id) => {

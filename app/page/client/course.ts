@@ -3,7 +3,7 @@ import type { Execution } from "../../course/api-types";
 import type { ReadersWork } from "../../work/work-api";
 import { readersWork, request } from "./backend";
 
-export { titleFromId } from "./notebook-title";
+export { titleFromId } from "../../course/notebook-ids";
 
 export type {
   Chapter,

@@ -1,5 +1,5 @@
 /** A new exercise and a new chapter. Both are small working examples, which the author then rewrites. */
-import { titleFromSlug } from "../../course/read-contents";
+import { titleFromId } from "../../course/notebook-ids";
 import { multilineText } from "../../notebook/canonical";
 import { deeperSectionsOf } from "../../notebook/going-deeper-sections";
 import { libraryImportsOf } from "../../notebook/imports";
@@ -140,12 +140,12 @@ question: What does a client do when no reply arrives?
 prerequisites: []
 exercises: []
 asked: {
-  "One request": "How does the first request of ${titleFromSlug(id)} travel?"
+  "One request": "How does the first request of ${titleFromId(id)} travel?"
 }
 ---
 
 %% md title
-# ${titleFromSlug(id)}
+# ${titleFromId(id)}
 
 *What does a client do when no reply arrives?*
 

@@ -6,6 +6,7 @@ import { isOutcome } from "../../protocols/commit/atomic-commitment";
 import { balanceOf } from "../../protocols/commit/bank-transfers";
 import type { Ledger } from "../../protocols/commit/bank-transfers";
 import type { TwoPhaseState } from "../../protocols/commit/two-phase-commit";
+import { isActive } from "./reachable-majority";
 
 const { list } = tell;
 type Messages = readonly NarratedMessage[];
@@ -171,7 +172,6 @@ const standings: Record<string, readonly [singular: string, plural: string]> = {
   prepared: ["still holds its lock for", "still hold their locks for"],
 };
 
-const isActive = ({ isDown, isPaused }: NarratedMoment, node: NodeId): boolean => !isDown(node) && !isPaused(node);
 const reaches = (moment: NarratedMoment, from: NodeId, to: NodeId): boolean =>
   isActive(moment, from) && isActive(moment, to) && !moment.isCut(from, to);
 

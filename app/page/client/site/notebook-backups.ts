@@ -6,7 +6,7 @@ import type { Notebook as SavedNotebook } from "../../../notebook/nbformat";
 import { fingerprintOf } from "../../../notebook/fingerprint";
 import { formatDateTime } from "../../model/dates";
 import { readNotebook, uniqueCellId, type Notebook } from "../../../notebook/notebook";
-import { titleFromId } from "../notebook-title";
+import { titleFromId } from "../../../course/notebook-ids";
 import { backUpText } from "../../../work/backups";
 import type { TextFile } from "../../../work/text-store";
 import { readersStore, readFields, siteText } from "./site";

@@ -18,11 +18,11 @@ import { isSamePath } from "../course/same-path";
 import { courseRoot, launcherPath } from "../course/paths";
 import { kernelNodeOptions } from "./client/process";
 
+const kernelName = "tslab";
+
 export interface KernelspecOptions {
   /** Jupyter's data folder. Default: the user's, by Jupyter's own rules. */
   readonly dir?: string;
-  /** The kernel's name in notebooks. Default `tslab`. */
-  readonly name?: string;
 }
 
 export interface KernelspecResult {
@@ -69,19 +69,13 @@ export function jupyterDataFolder({ platform, env, home }: SystemSettings = curr
 }
 
 interface KernelspecPaths {
-  readonly name: string;
   readonly folder: string;
   /** The backup of a replaced kernelspec; outside `kernels`, where Jupyter would list it. */
   readonly backupFolder: string;
 }
 
-function pathsOf({ dir = jupyterDataFolder(), name = "tslab" }: KernelspecOptions): KernelspecPaths {
-  if (!/^[a-z0-9._-]+$/i.test(name)) {
-    throw new Error(
-      `the kernel's name is ${JSON.stringify(name)}; it may only contain letters, digits, ".", "_" and "-"`,
-    );
-  }
-  return { name, folder: join(dir, "kernels", name), backupFolder: join(dir, "distlab", "kernels", name) };
+function pathsOf({ dir = jupyterDataFolder() }: KernelspecOptions): KernelspecPaths {
+  return { folder: join(dir, "kernels", kernelName), backupFolder: join(dir, "distlab", "kernels", kernelName) };
 }
 
 /** The kernelspec in a folder; undefined when there is none, an empty one when it cannot be read. */
@@ -135,10 +129,10 @@ export function kernelJson(): object {
 
 /**
  * Installs the course's kernel for this user, or brings an older installation up to date.
- * @throws Error when the name is not allowed, the course is not built, or the folder cannot be written
+ * @throws Error when the course is not built, or the folder cannot be written
  */
 export function installKernelspec(options: KernelspecOptions = {}): KernelspecResult {
-  const { name, folder, backupFolder } = pathsOf(options);
+  const { folder, backupFolder } = pathsOf(options);
   const messages: string[] = [];
   const existingSpec = readSpec(folder);
   // The user may have added environment variables to the course's kernelspec.
@@ -151,7 +145,7 @@ export function installKernelspec(options: KernelspecOptions = {}): KernelspecRe
     const path = join(folder, "kernel.json");
     const isUpToDate = existsSync(path) && readFileSync(path, "utf8") === json;
     if (isUpToDate)
-      return { folder, changed: false, messages: [`The kernel "${name}" is installed already in ${folder}.`] };
+      return { folder, changed: false, messages: [`The kernel "${kernelName}" is installed already in ${folder}.`] };
     // An atomic write, so that Jupyter never reads half a file.
     writeFileSync(`${path}.new`, json);
     renameSync(`${path}.new`, path);
@@ -161,7 +155,7 @@ export function installKernelspec(options: KernelspecOptions = {}): KernelspecRe
   const previousRoot = existingSpec?.metadata?.distlab?.root;
   if (previousRoot !== undefined && previousRoot !== courseRoot())
     messages.push(`It belonged to the course in ${previousRoot} before.`);
-  messages.unshift(`Installed the kernel "${name}" ("TypeScript") in ${folder}.`);
+  messages.unshift(`Installed the kernel "${kernelName}" ("TypeScript") in ${folder}.`);
   return { folder, changed: true, messages };
 }
 
@@ -177,13 +171,13 @@ function backUpSpec(spec: KernelJson, folder: string, backupFolder: string): str
 
 /**
  * Removes the course's kernelspec, and restores the backup if there is one. Never removes another kernelspec.
- * @throws Error when the name is not allowed or the folder cannot be written
+ * @throws Error when the folder cannot be written
  */
 export function removeKernelspec(options: KernelspecOptions = {}): KernelspecResult {
-  const { name, folder, backupFolder } = pathsOf(options);
+  const { folder, backupFolder } = pathsOf(options);
   const existingSpec = readSpec(folder);
   if (existingSpec !== undefined && !isCourseSpec(existingSpec)) {
-    return { folder, changed: false, messages: [`The kernel "${name}" in ${folder} is not ours, so it stays.`] };
+    return { folder, changed: false, messages: [`The kernel "${kernelName}" in ${folder} is not ours, so it stays.`] };
   }
   try {
     const hasBackup = existsSync(backupFolder);
@@ -193,11 +187,11 @@ export function removeKernelspec(options: KernelspecOptions = {}): KernelspecRes
       renameSync(backupFolder, folder);
     }
     if (existingSpec === undefined && !hasBackup) {
-      return { folder, changed: false, messages: [`No kernel "${name}" of ours is installed in ${folder}.`] };
+      return { folder, changed: false, messages: [`No kernel "${kernelName}" of ours is installed in ${folder}.`] };
     }
-    const messages = existingSpec === undefined ? [] : [`Removed the kernel "${name}" from ${folder}.`];
+    const messages = existingSpec === undefined ? [] : [`Removed the kernel "${kernelName}" from ${folder}.`];
     if (hasBackup)
-      messages.push(`The kernel "${readSpec(folder)?.display_name ?? name}" that was there before is back.`);
+      messages.push(`The kernel "${readSpec(folder)?.display_name ?? kernelName}" that was there before is back.`);
     return { folder, changed: true, messages };
   } catch (error) {
     throw new Error(`the kernel cannot be removed from ${folder}: ${messageOf(error)}`, { cause: error });

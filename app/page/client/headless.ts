@@ -38,5 +38,4 @@ const headlessApi = {
   takeLaterMessages: (id: string): readonly Message[] => messagesByCell.get(id)?.splice(0) ?? [],
 };
 
-export type HeadlessProgram = typeof headlessApi;
 Object.assign(globalThis, { distlabKernel: headlessApi });

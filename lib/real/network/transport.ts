@@ -23,8 +23,6 @@ export interface TransportOptions {
   /** The limits of each link's send queue. */
   readonly limits?: OutboxLimits;
   readonly frameBytesMax?: number;
-  /** A connection that does not drain for this long is closed. */
-  readonly stalledMs?: number;
   /** Called before anything is sent. */
   readonly beforeSend: () => void;
   readonly onParcel: (parcel: Parcel) => void;

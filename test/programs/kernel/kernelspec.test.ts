@@ -119,19 +119,16 @@ describe("installing", () => {
     expect(readFileSync(specPath(), "utf8")).toBe("{ broken");
   });
 
-  test("refuses a name that Jupyter would not list, and a folder that cannot be written, with a reason", () => {
-    expect(() => installKernelspec({ dir, name: "a b" })).toThrow(
-      /the kernel's name is "a b"; it may only contain letters/,
-    );
+  test("refuses a folder that cannot be written, with a reason", () => {
     writeFileSync(join(dir, "kernels"), "a file");
     expect(() => installKernelspec({ dir })).toThrow(/the kernel cannot be installed in .*: /);
   });
 });
 
 describe("removing", () => {
-  test("takes away what was installed, whatever its name", () => {
-    installKernelspec({ dir, name: "mine" });
-    expect(removeKernelspec({ dir, name: "mine" }).changed).toBe(true);
+  test("takes away what was installed", () => {
+    installKernelspec({ dir });
+    expect(removeKernelspec({ dir }).changed).toBe(true);
     expect(readdirSync(join(dir, "kernels"))).toEqual([]);
   });
 

@@ -1,9 +1,9 @@
-/** Defines the replicated store's lab for the shared judge, and judges or replays a single stage. */
+/** Defines the replicated store's lab for the shared judge, and judges a single stage. */
 import { OptionError } from "../../../base/options/errors";
 import { readOptions } from "../../../base/options/table";
 import type { KeptSchedule } from "../../../verify/seeds";
 import type { LabVerdict, StoredFailure } from "../judge/report";
-import { judgeStage, plannedSeeds, replayFailure, stageOptions, stageSeeds, trialOf } from "../judge/stage";
+import { judgeStage, plannedSeeds, stageOptions, stageSeeds, trialOf } from "../judge/stage";
 import type { StageOptions, StagePlan } from "../judge/stage";
 import type { LabSystems } from "../definition";
 import { stages } from "./stages";
@@ -53,11 +53,11 @@ export interface StageReport extends LabVerdict {
   readonly rule?: string;
   /** Nothing ran, because the seed that was asked for belongs to another stage. */
   readonly isSkipped?: boolean;
-  /** Plain data with which `replayStoreFailure` plays the shrunk run again. */
+  /** Plain data with which `replayFailure` plays the shrunk run again. */
   readonly kept?: KeptFailure;
 }
 
-/** A stored failure for `replayStoreFailure`: a shrunk schedule, and the seed that determines its nodes. */
+/** A stored failure for `replayFailure`: a shrunk schedule, and the seed that determines its nodes. */
 export interface KeptFailure extends StoredFailure {
   readonly schedule: KeptSchedule;
 }
@@ -84,14 +84,6 @@ export function judgeStoreStage(systems: StoreSystems, stage: number, options: S
     return { ...reportOf(stage, { passed: true, sentence }), isSkipped: true };
   }
   return reportOf(stage, judgeStage(storeLab.stages[stage - 1]!, storeLab.prepare(systems), options));
-}
-
-/** Replays the failure in an earlier report's `kept`. Undefined if it cannot be replayed, or no longer fails. */
-export function replayStoreFailure(systems: StoreSystems, storedFailure: KeptFailure): StageReport | undefined {
-  const stage = stageOfSeed(storedFailure.seed);
-  const verdict =
-    stage === 0 ? undefined : replayFailure(storeLab.stages[stage - 1]!, storeLab.prepare(systems), storedFailure);
-  return verdict && reportOf(stage, verdict);
 }
 
 function reportOf(stage: number, { kept: storedFailure, ...verdict }: LabVerdict): StageReport {

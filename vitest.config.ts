@@ -36,6 +36,7 @@ const savedWork = [
   "kernel/kernelspec",
 ];
 const standing = ["course/{completion,optional-exercises,prediction-questions}"];
+const published = ["course/{publication,published-solutions}"];
 const deadlines = ["course/{chapter-exercises,plan,times}"];
 
 const suites: Record<string, Suite> = {
@@ -46,7 +47,7 @@ const suites: Record<string, Suite> = {
   programs: {
     minutes: 2,
     sharesProcesses: true,
-    quick: [...savedWork, ...deadlines, ...standing, "course/publication"],
+    quick: [...savedWork, ...deadlines, ...standing, ...published],
   },
   grading: { minutes: 10, sharesProcesses: true, quick: [...scoring, "commands/releases"] },
   browser: { minutes: 4, sharesProcesses: true },

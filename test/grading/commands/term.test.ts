@@ -88,9 +88,11 @@ test("extensions add up and stay, and a deadline that course.json moves wins ove
   const { root, grade, cells, read } = termWith();
   await grade("--week 1 --roster times.csv --deadline 2027-03-05T17:00 --extension 501=2027-03-06");
   expect(cells("late")).toEqual(["", "2 days", ""]);
+  await grade("--week 1 --extension 502=2027-03-07T17:00");
+  expect(cells("late")).toEqual(["", "1 h", ""]);
   for (const flags of ["--week 1 --extension 502=7.3.2027", "--week 1 --extension 502=2027-03-07", "--week 1"])
     expect([(await grade(flags)).exitCode, cells("late")]).toEqual([0, ["", "", ""]]);
-  expect(read("reports/week-1/extensions.csv").trim().split("\n")).toHaveLength(3);
+  expect(read("reports/week-1/extensions.csv").trim().split("\n")).toHaveLength(4);
   write(root, {
     "reports/week-1/extensions.csv": "learner;until\nBen Brandt;06.03.2027\n",
     "course.json": planOf({ weeks: [{ ...weeks[0], due: "2027-03-07T17:00" }] }),

@@ -268,6 +268,13 @@ describe("a lab", () => {
     expect(await shown()).toEqual([2, undefined, 12]);
   });
 
+  test("keeps the ticks of its last whole check through a check under --stage", async () => {
+    const { check, shown } = await openLab();
+    await check(atSecond);
+    await check(firstOnly);
+    expect(await shown()).toEqual([2, "passed, failed", 12]);
+  });
+
   test("moves its hints after the first runs, which give neither ticks nor points", async () => {
     const { attempts, check, shown } = await openLab();
     await check({ ...atSecond, isQuick: true });

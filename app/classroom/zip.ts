@@ -20,5 +20,6 @@ export function zipOf(files: readonly ZipInputFile[]): Buffer {
   });
   // The earliest timestamp that zip can store. It is written as a local time.
   const mtime = new Date(1980, 0, 1);
-  return Buffer.from(zipSync(Object.fromEntries(entries) as Zippable, { level: 9, mtime, os: unixOsCode }));
+  // Level 9 takes three times as long, half a minute with Node in the archive, and saves a few bytes in a thousand.
+  return Buffer.from(zipSync(Object.fromEntries(entries) as Zippable, { level: 6, mtime, os: unixOsCode }));
 }

@@ -12,11 +12,16 @@ import { isObject } from "../../notebook/json";
 /** A short digest of a cell's text. */
 export const shortDigest = (text: string): string => createHash("sha256").update(text).digest("hex").slice(0, 8);
 
+// A merge asks about each of its three files several times. Nothing changes a file's bytes in place.
+const parsedFiles = new WeakMap<Uint8Array, Notebook>();
+const digestsByFile = new WeakMap<Uint8Array, ChapterDigests>();
+
 /**
  * Parses a notebook file into the page's model.
  * @throws Error that says what is wrong with the file
  */
-export const parseChapter = (file: Uint8Array): Notebook => readNotebook(parseNotebook(Buffer.from(file).toString()));
+export const parseChapter = (file: Uint8Array): Notebook =>
+  parsedFiles.getOrInsertComputed(file, () => readNotebook(parseNotebook(Buffer.from(file).toString())));
 
 /**
  * Whether a notebook is a chapter of the course, and not one of the learner's own. A chapter's metadata has an id that
@@ -41,5 +46,7 @@ export const isChapterAt = (path: string, file: Uint8Array): boolean =>
  * @throws Error if the file is not a notebook
  */
 export function chapterDigestsOf(file: Uint8Array): ChapterDigests {
-  return digestsOf(digest(file), parseNotebook(Buffer.from(file).toString()), shortDigest);
+  return digestsByFile.getOrInsertComputed(file, () =>
+    digestsOf(digest(file), parseNotebook(Buffer.from(file).toString()), shortDigest),
+  );
 }

@@ -1,5 +1,5 @@
 // Runs the steps of a build whose inputs have changed. app/dist/.built records each step's files and their hash.
-import { createHash } from "node:crypto";
+import { hash as digest } from "node:crypto";
 import { existsSync, readFileSync, readdirSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 
@@ -177,7 +177,8 @@ export class BuildGraph {
   /** Hashes a file with LF line endings, so that a Windows checkout gives the same hash. */
   #hashFile(path) {
     try {
-      return hashOf(readFileSync(resolve(this.#root, path), "utf8").replaceAll("\r\n", "\n"));
+      const bytes = readFileSync(resolve(this.#root, path));
+      return hashOf(bytes.includes("\r\n") ? bytes.toString().replaceAll("\r\n", "\n") : bytes);
     } catch (error) {
       if (error.code === "ENOENT") return "missing";
       throw error;
@@ -185,4 +186,4 @@ export class BuildGraph {
   }
 }
 
-const hashOf = (text) => createHash("sha256").update(text).digest("hex");
+const hashOf = (text) => digest("sha256", text);

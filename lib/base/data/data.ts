@@ -241,15 +241,26 @@ function canonicalArray(value: readonly unknown[], depth: number): string | unde
 function canonicalObject(value: object, depth: number): string | undefined {
   if (!isPlainObject(value)) return undefined;
   let text = "{";
-  const fields = Object.keys(value);
-  const isSorted = fields.every((field, index) => index === 0 || fields[index - 1]! < field);
-  for (const field of isSorted ? fields : fields.toSorted()) {
+  for (const field of sortedFieldsOf(value)) {
     if (field === "__proto__") return undefined;
     const item = canonicalText((value as Record<string, unknown>)[field], depth + 1);
     if (item === undefined) return undefined;
     text += `${text.length === 1 ? "" : ","}${quoteString(field)}:${item}`;
   }
   return `${text}}`;
+}
+
+/** Few fields are sorted by insertion, since a call of `toSorted` costs more than the rest of their text. */
+function sortedFieldsOf(value: object): readonly string[] {
+  const fields = Object.keys(value);
+  for (let next = 1; next < fields.length; next++) {
+    const field = fields[next]!;
+    let index = next;
+    for (; index > 0 && fields[index - 1]! > field; index--) fields[index] = fields[index - 1]!;
+    fields[index] = field;
+    if (next - index > 8) return fields.toSorted();
+  }
+  return fields;
 }
 
 /**

@@ -51,6 +51,19 @@ describe("a frozen copy", () => {
     expect(copy.more[0]).toBe(log);
   });
 
+  test.each([1, 9, 40])("does not share a frozen list or table of %i records, if one holds a writable part", (size) => {
+    const records = Array.from({ length: size }, (_, index) =>
+      Object.freeze({ command: index === size - 1 ? { index } : Object.freeze({ index }) }),
+    );
+    const list = Object.freeze(records);
+    const table = Object.freeze(Object.fromEntries(records.entries()));
+    // Each comes twice, since an examination remembers parts of what it has seen.
+    for (const value of [list, table, list, table]) {
+      expect(frozenCopy(value)).toEqual(value);
+      expect(isDeeplyFrozen(frozenCopy(value))).toBe(true);
+    }
+  });
+
   test("does not change when the original does", () => {
     const original = { entries: [{ term: 1 }] };
     const copy = frozenCopy(original);
@@ -154,6 +167,11 @@ describe("canonical forms", () => {
   test("are the same for the same fields in another order", () => {
     expect(canonical({ b: [1, { d: null, c: "x" }], a: true })).toBe('{"a":true,"b":[1,{"c":"x","d":null}]}');
     expect(sameData({ a: 1, b: { c: 2, d: 3 } }, { b: { d: 3, c: 2 }, a: 1 })).toBe(true);
+  });
+
+  test.each([3, 30])("sort %i fields that come in reverse order", (size) => {
+    const entries = Array.from({ length: size }, (_, index) => [`field ${100 + index}`, index] as const);
+    expect(canonical(Object.fromEntries(entries.toReversed()))).toBe(JSON.stringify(Object.fromEntries(entries)));
   });
 
   test("tell apart what JSON tells apart, and nothing else", async () => {

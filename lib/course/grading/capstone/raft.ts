@@ -6,7 +6,7 @@ import type { NodeId } from "../../../base/protocol";
 import type { Entry } from "../../../protocols/raft/raft";
 import type { RaftElectionOut, RaftElectionState } from "../../../protocols/raft/raft-election";
 import { serverOf } from "../../../protocols/raft/complete";
-import type { CompleteServer, RaftHandlers } from "../../../protocols/raft/complete";
+import type { CompleteServer, RaftHandlers, RaftState } from "../../../protocols/raft/complete";
 import { entriesFrom, lastIndex, truncateAfter } from "../../../structures/log";
 import type { ChunkedLog } from "../../../structures/log";
 import type { RequestVoteAnswer } from "../../answer-types/14-raft-election";
@@ -64,7 +64,7 @@ export function appendWith(answer: AppendEntriesAnswer): Pick<RaftHandlers, "app
       fullServer.adoptHigherTerm(term);
       if (term === state.currentTerm) fullServer.follow(leader);
       const { currentTerm, commitIndex } = state;
-      const simpleServer = { currentTerm, commitIndex, log: simpleLogOf(state.log) };
+      const simpleServer = { currentTerm, commitIndex, log: simpleLogOf(state).slice() };
       const simpleRequest = { term, prevLogIndex, prevLogTerm, entries: entries.map(toLogEntry), leaderCommit };
       const { server, success } = answer.appendEntries(simpleServer, simpleRequest);
       if (success) {
@@ -89,24 +89,48 @@ function toLogEntry(entry: Entry): LogEntry {
   return logEntry;
 }
 
-const chunkCache = new WeakMap<readonly Entry[], readonly LogEntry[]>();
+/** A server's log as it was last converted: its `chunks`, their `entries`, and these in the exercises' format. */
+interface ConvertedLog {
+  chunks: ChunkedLog<Entry>["chunks"];
+  readonly entries: Entry[];
+  readonly simple: LogEntry[];
+}
 
-/** The log as a new array in the exercises' format. Every message needs it, so each chunk is converted only once. */
-function simpleLogOf({ chunks }: ChunkedLog<Entry>): LogEntry[] {
-  // Spread first, because V8 maps a frozen array slowly.
-  const converted = [...chunks].map((chunk) => {
-    if (!chunkCache.has(chunk)) chunkCache.set(chunk, [...chunk].map(toLogEntry));
-    return chunkCache.get(chunk)!;
-  });
-  return ([] as LogEntry[]).concat(...converted);
+const convertedLogs = new WeakMap<RaftState, ConvertedLog>();
+
+/**
+ * The server's log in the exercises' format, valid until the next call. Every message needs it, so only the entries
+ * that have changed are converted.
+ */
+function simpleLogOf(state: RaftState): readonly LogEntry[] {
+  if (!convertedLogs.has(state)) convertedLogs.set(state, { chunks: [], entries: [], simple: [] });
+  const converted = convertedLogs.get(state)!;
+  const { entries, simple } = converted;
+  const { chunks } = state.log;
+  if (chunks === converted.chunks) return simple;
+  let length = 0;
+  let index = 0;
+  while (index < chunks.length && chunks[index] === converted.chunks[index]) length += chunks[index++]!.length;
+  for (; index < chunks.length; index++) {
+    const chunk = chunks[index]!;
+    for (let place = 0; place < chunk.length; place++, length++) {
+      const entry = chunk[place]!;
+      if (entry !== entries[length]) simple[length] = toLogEntry((entries[length] = entry));
+    }
+  }
+  entries.length = simple.length = length;
+  converted.chunks = chunks;
+  return simple;
 }
 
 /** Replaces the log with `newLog`, which is made of its own entries and the `received` ones. Saves it if it changed. */
 function replaceLog(fullServer: CompleteServer, newLog: readonly LogEntry[], received: readonly Entry[]): void {
   const { state } = fullServer;
   const previous = state.log;
-  const oldLog = simpleLogOf(previous);
+  const oldLog = simpleLogOf(state);
   let commonLength = 0;
+  // Most entries are the same objects, and comparing those is much quicker than reading their commands.
+  while (commonLength < oldLog.length && newLog[commonLength] === oldLog[commonLength]) commonLength += 1;
   while (commonLength < newLog.length && newLog[commonLength]!.command === oldLog[commonLength]?.command)
     commonLength += 1;
   if (commonLength === oldLog.length && commonLength === newLog.length) return;
@@ -125,7 +149,7 @@ export function commitWith(answer: AdvanceCommitAnswer): Pick<RaftHandlers, "adv
       state.matchIndex[state.self] = lastIndex(state.log);
       const { self, currentTerm, commitIndex } = state;
       const matchIndex: { [server: NodeId]: number } = { ...state.matchIndex };
-      const log = simpleLogOf(state.log);
+      const log = simpleLogOf(state).slice();
       const members = [...state.members];
       const index = answer.advanceCommit({ self, members, currentTerm, log, commitIndex, matchIndex });
       if (index > commitIndex) serverOf(state, out, config).commitUpTo(index);

@@ -152,7 +152,8 @@ export class Values {
     let node = this.#shapes;
     for (const field in value) {
       node = node.child(field);
-      this.#stack.push(this.#internValue(value[field], depth + 1));
+      // With `value[field]`, V8 compiles and discards this method again and again once it has met an empty object.
+      this.#stack.push(this.#internValue(Reflect.get(value, field), depth + 1));
     }
     const shape = node.shape ?? this.#createShape(node);
     let chain = shape.start;
@@ -258,7 +259,8 @@ export class Values {
 function isSet(value: Record<string, unknown>): boolean {
   let isEmpty = true;
   for (const name in value) {
-    if (value[name] !== true) return false;
+    // `Reflect.get` has the same reason as in `#internObject`.
+    if (Reflect.get(value, name) !== true) return false;
     isEmpty = false;
   }
   return !isEmpty;

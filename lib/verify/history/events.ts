@@ -33,20 +33,22 @@ export function eventsOf(history: readonly Operation[], indices: readonly number
   const returnTimes = indices.map((index) => history[index]!.returned ?? Infinity);
   const calls = sortPositionsByTime(callTimes);
   const returns = sortPositionsByTime(returnTimes);
-  while (returnTimes[returns.at(-1) ?? -1] === Infinity) returns.pop();
+  while (returns.length > 0 && returnTimes[returns.at(-1)!] === Infinity) returns.pop();
   const codes = integers(calls.length + returns.length);
+  let hasTie = false;
   for (let index = 0, nextCall = 0, nextReturn = 0; index < codes.length; index++) {
-    const isCall =
-      nextReturn === returns.length ||
-      (nextCall < calls.length && callTimes[calls[nextCall]!]! <= returnTimes[returns[nextReturn]!]!);
-    codes[index] = isCall ? 2 * calls[nextCall++]! : 2 * returns[nextReturn++]! + 1;
+    const callTime = nextCall < calls.length ? callTimes[calls[nextCall]!]! : Infinity;
+    const returnTime = nextReturn < returns.length ? returnTimes[returns[nextReturn]!]! : Infinity;
+    hasTie ||= callTime === returnTime;
+    codes[index] = callTime <= returnTime ? 2 * calls[nextCall++]! : 2 * returns[nextReturn++]! + 1;
   }
+  if (!hasTie) return { codes, after: integers(calls.length).fill(-1) };
   return { codes, after: findSameTimePredecessors(calls, (position) => history[indices[position]!]!) };
 }
 
 /** Positions sorted stably by time. It uses insertion sort, since histories are nearly sorted. */
 function sortPositionsByTime(times: readonly number[]): number[] {
-  const sorted: number[] = [];
+  const sorted = times.map(() => 0);
   for (let position = 0, moves = 0; position < times.length; position++) {
     let index = position;
     for (; index > 0 && times[sorted[index - 1]!]! > times[position]!; index--) sorted[index] = sorted[index - 1]!;

@@ -251,10 +251,17 @@ function originsOf(
     while (origins.length < maxOrigins && !limits.effort.isSpent) {
       const baseline = countExplainedReturns([...origins, ...others]);
       if (baseline === Infinity) break;
-      // The candidate's own return adds one to the count, so real progress needs more than one.
-      const found = candidates.find(
-        (operation) => countExplainedReturns([...origins, operation, ...others]) > baseline + 1,
-      );
+      const firstCall = Math.min(...[...origins, ...others].map((operation) => eventIndices.called[operation]!));
+      // Candidates of one kind that return before `firstCall` all make the same problem, so only one is tried.
+      const triedKinds = new Set<number>();
+      const found = candidates.find((operation) => {
+        if (eventIndices.returned[operation]! < firstCall) {
+          if (triedKinds.has(problem.kinds[operation]!)) return false;
+          triedKinds.add(problem.kinds[operation]!);
+        }
+        // The candidate's own return adds one to the count, so real progress needs more than one.
+        return countExplainedReturns([...origins, operation, ...others]) > baseline + 1;
+      });
       if (found === undefined) break;
       origins.push(found);
     }

@@ -8,6 +8,7 @@ import type { Data, Operation } from "../../base/protocol";
 import { eventsOf } from "./events";
 import type { AnyModel, DeterministicModel } from "./model";
 import { changesNothing } from "./operations";
+import type { Fields } from "./operations";
 import { groupsByPart } from "./parts";
 import { registerOf } from "./register";
 
@@ -51,10 +52,12 @@ class QuickSearch {
   private readonly predecessors: Int32Array;
   private readonly operations: readonly Operation[];
   private readonly isReadOnly: readonly boolean[];
+  /** By position in `operations`: the value that a blind write leaves; undefined for any other operation. */
+  private readonly written: readonly (Data | undefined)[];
   /** By position in `operations`: whether the operation has been applied, or need not be. */
   private readonly isDone: boolean[];
-  /** Dead ends: hashes of the sets of applied operations, by register value. A collision can only miss an order. */
-  private readonly deadEnds = new Map<Data, Set<number>>();
+  /** Dead ends: register values, by the hash of the set of applied operations. A collision can only miss an order. */
+  private readonly deadEnds = new Map<number, Data[]>();
 
   constructor(
     history: readonly Operation[],
@@ -70,6 +73,7 @@ class QuickSearch {
       if (returned === undefined) register.apply(register.initial, operation, client);
       return changesNothing(operation, result);
     });
+    this.written = this.operations.map(({ operation }) => register.values!.leaves(operation));
     this.isDone = this.operations.map(({ returned }, position) => returned === undefined && this.isReadOnly[position]!);
   }
 
@@ -85,12 +89,12 @@ class QuickSearch {
       nextReturn++;
     if (nextReturn === codes.length) return true;
     while (isDone[codes[firstPendingCall]! >>> 1]!) firstPendingCall++;
-    if (this.deadEnds.size > 0 && this.deadEnds.get(value)?.has(hash) === true) return false;
+    if (this.deadEnds.size > 0 && this.deadEnds.get(hash)?.includes(value) === true) return false;
     if (++this.steps > maxStepsPerOperation * isDone.length) return false;
     // A read-only operation that is possible now blocks nothing, so apply it at once.
     for (let eventIndex = firstPendingCall; eventIndex < nextReturn; eventIndex++) {
       const position = codes[eventIndex]! >>> 1;
-      if (this.isReadOnly[position]! && this.valueAfter(position, value) !== undefined)
+      if (!isDone[position]! && this.isReadOnly[position]! && this.valueAfter(position, value) !== undefined)
         return this.tryOperation(position, firstPendingCall, nextReturn, value, hash);
     }
     // The operation that returns next is tried first, and then the others that have been called, the latest first.
@@ -103,7 +107,7 @@ class QuickSearch {
       if (nextValue !== undefined && this.tryOperation(position, firstPendingCall, nextReturn, nextValue, hash))
         return true;
     }
-    this.deadEnds.set(value, (this.deadEnds.get(value) ?? new Set<number>()).add(hash));
+    if (!this.deadEnds.get(hash)?.push(value)) this.deadEnds.set(hash, [value]);
     return false;
   }
 
@@ -135,7 +139,10 @@ class QuickSearch {
   private valueAfter(position: number, value: Data): Data | undefined {
     const predecessor = this.predecessors[position]!;
     if (this.isDone[position]! || (predecessor >= 0 && !this.isDone[predecessor]!)) return undefined;
+    if (this.written[position] !== undefined) return this.written[position];
     const { operation, result, client } = this.operations[position]!;
+    const { kind } = operation as Fields;
+    if (kind === "read" || kind === "get") return result === undefined || sameData(value, result) ? value : undefined;
     const outcome = this.register.apply(value, operation, client);
     const matchesResult = outcome.result === undefined || result === undefined || sameData(outcome.result, result);
     return matchesResult ? outcome.state : undefined;

@@ -22,7 +22,7 @@ export function readChapterHeader(root: string, chapter: string): JsonObject {
   }
 }
 
-/** The `ids` of optional exercises, which are graded only if the teacher names them with `--exercise`. */
+/** The `ids` that their chapters' headers mark as `optional`. */
 export function optionalAmong(root: string, ids: readonly string[]): ReadonlySet<string> {
   const chapters = new Set(ids.map((id) => posix.dirname(id)));
   const headers = new Map([...chapters].map((chapter) => [chapter, readChapterHeader(root, chapter)]));

@@ -33,7 +33,7 @@ export function define(command: Command, context: Context, finish: (exitCode: nu
     .requiredOption("--out <folder>", "a new folder for the copy, or an earlier handout")
     .option(
       "--release <id...>",
-      "include only these solutions: chapters (without optional exercises), exercises, or stages (store:3)",
+      "include only these solutions: chapters (their main exercises), exercises, or stages (store:3)",
     )
     .option("--include <path...>", "also copy these files or folders of your own, such as slides")
     .option("--updates-from <url>", "the git repository from which npx distlab update fetches the handout")

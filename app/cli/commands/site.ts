@@ -53,7 +53,7 @@ export function define(command: Command, context: Context): void {
     .option("--no-solutions", "leave the exercises' solutions out")
     .option(
       "--release <id...>",
-      "include only these solutions: chapters (without optional exercises), exercises, or stages (store:3)",
+      "include only these solutions: chapters (their main exercises), exercises, or stages (store:3)",
     )
     .option("--include <path...>", "also publish these files or folders of your own, such as slides")
     .option("--name <name>", "keep readers' work apart from other sites on the same host", parseSiteName)

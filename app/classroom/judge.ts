@@ -26,6 +26,8 @@ export interface AnswerFile {
   readonly id: string;
   /** The file's name in messages. */
   readonly name: string;
+  /** For a notebook: its path, since `name` may also name cells. */
+  readonly path?: string;
   readonly source: Uint8Array;
   /** For a notebook: other readings of it, which count if they earn more. */
   readonly fallbacks?: readonly Reading[];

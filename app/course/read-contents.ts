@@ -17,7 +17,7 @@ import { problemRoundsIn } from "./problem-rounds";
 import { copiesFolder, isInstalled } from "./folders";
 import { searchEntriesIn } from "./search-index";
 import type { NotebookSearchEntry } from "./search-index";
-import { parseNotebook } from "../notebook/nbformat";
+import { MergeConflict, parseNotebook } from "../notebook/nbformat";
 import type { Notebook } from "../notebook/nbformat";
 import { hasPage, isShortAnswer, titleFromId } from "./notebook-ids";
 import type { CourseFolders } from "./folders";
@@ -26,10 +26,11 @@ import type { ChapterQuestion } from "./prediction-questions";
 import { inReadingOrder } from "./reading-order";
 import releasedMainTasks from "./released-main-tasks.json";
 import { missingChapterWarnings, unreadableNotebookWarning } from "./unreadable-chapter";
+import type { Readability } from "./unreadable-chapter";
 import type { Json, JsonObject } from "../notebook/json";
 import { isObject } from "../notebook/json";
 
-export interface ChapterInfo {
+export interface ChapterInfo extends Readability {
   /** The notebook's name without its extension, such as "05-two-generals". */
   readonly id: string;
   /** The notebook's relative path, such as "notebooks/05-two-generals.ipynb". */
@@ -58,8 +59,6 @@ export interface ChapterInfo {
   readonly searchEntries: readonly NotebookSearchEntry[];
   /** True for a notebook that the reader created, as opposed to one of the course's. */
   readonly own: boolean;
-  /** The error message if the notebook cannot be read, or else null. */
-  readonly fault: string | null;
 }
 
 export interface ExerciseInfo extends ExerciseFacts {
@@ -185,7 +184,6 @@ async function readChapter(path: string, id: string, scope: ReadScope, course: s
       questions: [],
       searchEntries: [],
     };
-    const message = messageOf(error);
     return {
       id,
       path: `notebooks/${id}.ipynb`,
@@ -193,7 +191,8 @@ async function readChapter(path: string, id: string, scope: ReadScope, course: s
       ...emptyFields,
       // Without metadata, go by the id: only the course's notebooks have an HTML page.
       own: !hasPage(id),
-      fault: message,
+      fault: messageOf(error),
+      ...(error instanceof MergeConflict && { conflictLine: error.line }),
     };
   }
 }
@@ -287,10 +286,10 @@ export class CourseReader {
     const [chapter, copy] = await Promise.all([this.read(id, folder), this.read(id, this.copiesPath)]);
     if (chapter.fault !== null && folder !== this.copiesPath) {
       const isCourseChapter = !chapter.own && folder === join(this.roots.course, "notebooks");
-      warnings.push(unreadableNotebookWarning(chapter.path, chapter.fault, isCourseChapter ? "chapter" : "own"));
+      warnings.push(unreadableNotebookWarning(chapter.path, chapter, isCourseChapter ? "chapter" : "own"));
     }
     if (copy.fault !== null && existsSync(join(this.copiesPath, `${id}.ipynb`)))
-      warnings.push(unreadableNotebookWarning(`${copiesFolder}/${id}.ipynb`, copy.fault, "copy"));
+      warnings.push(unreadableNotebookWarning(`${copiesFolder}/${id}.ipynb`, copy, "copy"));
     return {
       ...chapter,
       exercises: await this.listExercises(chapter),

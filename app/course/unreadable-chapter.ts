@@ -1,20 +1,28 @@
 /** The warning about a notebook that cannot be read, for the command line and the page. */
+import { conflictAdvice, conflictText } from "../notebook/nbformat";
+
+export interface Readability {
+  /** The error message if the notebook cannot be read, or else null. */
+  readonly fault: string | null;
+  /** The line of git's first conflict marker, if that is the fault. */
+  readonly conflictLine?: number;
+}
 
 const resetCommand = (path: string): string => `npx distlab reset ${path}`;
 
-/**
- * @param fault the error message from `parseNotebook` or the file system. For a git conflict it ends with advice,
- *   "Choose one of them: …", in which FILE stands for the path
- * @param kind the course's chapter, the learner's copy of one, or a notebook that the learner created ("own")
- */
-export function unreadableNotebookWarning(path: string, fault: string, kind: "chapter" | "copy" | "own"): string {
-  if (kind === "own") return `${path} cannot be read. ${fault.replaceAll("FILE", () => path)}`;
+/** @param kind the course's chapter, the learner's copy of one, or a notebook that the learner created ("own") */
+export function unreadableNotebookWarning(
+  path: string,
+  { fault, conflictLine }: Readability,
+  kind: "chapter" | "copy" | "own",
+): string {
+  const observation = `${path} cannot be read. ${conflictLine === undefined ? fault : conflictText(conflictLine)}`;
+  if (kind === "own") return conflictLine === undefined ? observation : `${observation} ${conflictAdvice(path)}`;
   const consequence =
     kind === "chapter"
       ? "The chapter's main path and predictions are unknown, so all its exercises count as main."
       : "The page cannot open the chapter, and the predictions written in this copy do not count.";
-  const observation = fault.replace(/ Choose one of them: .*/, "");
-  return `${path} cannot be read. ${observation} ${consequence} To restore it, with a backup: ${resetCommand(path)}`;
+  return `${observation} ${consequence} To restore it, with a backup: ${resetCommand(path)}`;
 }
 
 /** One warning for all missing chapters, if there are any. */

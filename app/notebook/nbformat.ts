@@ -175,9 +175,35 @@ function repairId(id: string, usedIds: Set<string>): string {
   return candidate;
 }
 
+export class NotANotebook extends Error {
+  /** @param problem why not, as the end of a sentence */
+  constructor(
+    readonly problem: string,
+    options?: ErrorOptions,
+  ) {
+    super(`This is not a notebook: ${problem}.`, options);
+  }
+}
+
+export const conflictText = (line: number): string =>
+  `A merge left two conflicting versions in this notebook (line ${line}).`;
+
+export const conflictAdvice = (path: string): string =>
+  `Choose one of them: git checkout --ours ${path}, or git checkout --theirs ${path}.`;
+
+/** A notebook's file has git's conflict markers, the first of them in `line`. */
+export class MergeConflict extends Error {
+  constructor(
+    readonly line: number,
+    options?: ErrorOptions,
+  ) {
+    super(`${conflictText(line)} ${conflictAdvice("FILE")}`, options);
+  }
+}
+
 /**
  * Parses a notebook's file, and repairs the defects that Jupyter tolerates.
- * @throws Error that says why the text is not a valid notebook
+ * @throws NotANotebook or MergeConflict
  */
 export function parseNotebook(text: string): Notebook {
   let value: unknown;
@@ -185,27 +211,19 @@ export function parseNotebook(text: string): Notebook {
     value = repairNotebook(JSON.parse(text.replace(/^\ufeff/, "")));
   } catch (error) {
     const conflict = text.split("\n").findIndex((line) => /^<{7}(?: |$)/.test(line));
-    if (conflict >= 0) {
-      throw new Error(
-        `A merge left two conflicting versions in this notebook (line ${conflict + 1}). Choose one of them: ` +
-          "git checkout --ours FILE, or git checkout --theirs FILE.",
-        { cause: error },
-      );
-    }
-    throw new Error(`This is not a notebook: ${messageOf(error)}.`, {
-      cause: error,
-    });
+    if (conflict >= 0) throw new MergeConflict(conflict + 1, { cause: error });
+    throw new NotANotebook(messageOf(error), { cause: error });
   }
   return checkNotebook(value);
 }
 
 /**
  * Validates a notebook whose texts are strings or lists of lines.
- * @throws Error that says why the value is not a valid notebook
+ * @throws NotANotebook
  */
 export function checkNotebook(value: unknown): Notebook {
   const problem = findNotebookProblem(value);
-  if (problem !== null) throw new Error(`This is not a notebook: ${problem}.`);
+  if (problem !== null) throw new NotANotebook(problem);
   return inMemoryForm(value as Notebook);
 }
 

@@ -186,7 +186,7 @@ function nonSubmittersRemark(nonSubmitters: readonly Person[], batch: Batch, lis
   const places = batch.results.flatMap(({ learner }) => {
     const { people: owners } = list.ownersOf(learner);
     const inName = list.peopleNamedIn(learner, owners);
-    const files = new Set(batch.answers.get(learner)?.map(({ name }) => name.replace(/, the cells tagged .*/, "")));
+    const files = new Set(batch.answers.get(learner)?.map(({ name, path }) => path ?? name));
     const inFiles = [...files].map((file) => ({
       place: `${learner}/${file}`,
       named: list.peopleNamedIn(file, owners).filter((person) => !inName.includes(person)),

@@ -13,8 +13,6 @@ export interface Candidate extends AnswerFile {
   readonly isCertain: boolean;
   /** For a file matched only by its functions: all exercises that require those functions. */
   readonly matchingIds?: readonly string[];
-  /** For a notebook: its path, since `name` may also name cells. */
-  readonly path?: string;
   /** For a notebook: the cells that were taken and left, unless the tagged cell is all there is. */
   readonly origin?: string;
   /** For a notebook: it has the exercise's check or its neighbours, but not its tagged cell. */

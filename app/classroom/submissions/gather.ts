@@ -1,7 +1,7 @@
 /** Reads one learner's submitted files, including archives and notebooks, and finds candidate answers in them. */
 import { messageOf } from "../../../lib/base/text/error-message";
 import { isSupportFile } from "../../course/exercises-folder";
-import { parseNotebook } from "../../notebook/nbformat";
+import { MergeConflict, NotANotebook, parseNotebook } from "../../notebook/nbformat";
 import { decodeText, firstUnreadLine } from "../../course/encoding";
 import type { AnswerFile } from "../judge";
 import { openArchive } from "./archive";
@@ -260,7 +260,8 @@ function parseSubmittedNotebook(text: string): ReturnType<typeof parseNotebook> 
   try {
     return parseNotebook(text);
   } catch (error) {
-    const reason = messageOf(error);
-    throw new Unreadable(reason.replace(/^This is/, "is").replace(/\.$/, ""));
+    if (error instanceof MergeConflict)
+      throw new Unreadable(`has two conflicting versions from a merge (line ${error.line})`);
+    throw new Unreadable(`is not a notebook: ${error instanceof NotANotebook ? error.problem : messageOf(error)}`);
   }
 }

@@ -298,6 +298,14 @@ test("what cannot be judged is a row that says why, and what to hand in", { tags
   expect(said.at(-1)).toBe("");
 });
 
+test.each([
+  ["{}", "eve.ipynb is not a notebook: its nbformat is null, and 4 is expected"],
+  ["{\n<<<<<<< HEAD\n", "eve.ipynb has two conflicting versions from a merge (line 2)"],
+])("the damaged notebook %j is named with its fault", async (text, problem) => {
+  const { submissions } = await read([handedIn({ [`eve/${file}`]: right, "eve/eve.ipynb": text })]);
+  expect(submissions[0]!.problems).toEqual([`not read: ${problem}`]);
+});
+
 test("a folder that may not be read is told by name", async () => {
   const folder = handedIn({ [`ada/${file}`]: right, [`bob/${file}`]: right, "ada/secret/a.ts": "x" });
   for (const name of ["bob", "ada/secret"]) chmodSync(join(folder, name), 0);

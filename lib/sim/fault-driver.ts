@@ -1,6 +1,7 @@
 /** Applies a simulation's faults: queues the start and end of each, and then changes the affected nodes and links. */
 import type { Cluster } from "./cluster";
 import type { Millis, NodeId } from "../base/protocol";
+import type { ConditionEvent } from "../base/trace/trace";
 import { FaultChange } from "./event-queue";
 import type { EventQueue } from "./event-queue";
 import { faultText } from "./fault-text";
@@ -205,7 +206,7 @@ export class FaultDriver {
         return this.recordCondition(node, "saves only the first half of its data");
       case "clock":
         node.clock.change(this.queue.nowMs, fault);
-        return this.recordCondition(node, describeClock(fault));
+        return this.recordCondition(node, describeClock(fault), onlyJumpOf(fault));
       default:
         return fault satisfies never;
     }
@@ -245,8 +246,8 @@ export class FaultDriver {
   }
 
   /** Adds a trace event that describes a change in the node's health, such as "is back to normal speed". */
-  private recordCondition(node: TimedNode, description: string): void {
-    this.cluster.recording.add({ kind: "condition", at: this.queue.nowMs, node: node.id, what: description });
+  private recordCondition(node: TimedNode, what: string, details?: Pick<ConditionEvent, "jumpMs">): void {
+    this.cluster.recording.add({ kind: "condition", at: this.queue.nowMs, node: node.id, what, ...details });
   }
 
   private restart(node: TimedNode): void {
@@ -276,6 +277,9 @@ function describeSlowness({ delayMs, busyMs }: SlowFault): string {
   ];
   return parts.join(" and ");
 }
+
+const onlyJumpOf = ({ skewMs, driftPpm, jumpMs }: ClockFault): Pick<ConditionEvent, "jumpMs"> =>
+  jumpMs === undefined || (skewMs ?? driftPpm) !== undefined ? {} : { jumpMs };
 
 function describeClock({ skewMs, driftPpm, jumpMs }: ClockFault): string {
   const parts = [

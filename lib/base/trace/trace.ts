@@ -107,6 +107,10 @@ export interface NodeEvent extends EventAtNode {
 export interface ConditionEvent extends EventAtNode {
   readonly kind: "condition";
   readonly what: string;
+  /** How far the node's clock jumps, if that is all that happens. */
+  readonly jumpMs?: number;
+  /** The crash just before has destroyed the node's saved data. */
+  readonly losesDisk?: true;
 }
 
 /** Links were cut (`id` names the cut) or healed. If the cut is a complete partition, `groups` lists its sides. */

@@ -62,7 +62,8 @@ function fault(step: Step): Sentence | undefined {
     case "lose":
       return event.why === "drop" ? loss(step) : undefined;
     case "condition":
-      return { text: `${who}: ${event.what}.`.replace(": has a clock that jumps", "'s clock jumps") };
+      if (event.jumpMs === undefined) return { text: `${who}: ${event.what}.` };
+      return { text: `${who}'s clock jumps ${Math.abs(event.jumpMs)} ms ${event.jumpMs < 0 ? "back" : "ahead"}.` };
     case "fail":
     case "violation":
       return { text: `The run stops here: ${headlineOf(event).replace(/\.$/, "")}.` };

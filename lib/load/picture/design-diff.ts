@@ -9,8 +9,8 @@ import { groupName, many, nouns } from "./words";
 
 const some = (count: number, noun: string): string => (count === 1 ? `a ${noun}` : many(count, noun));
 
-/** A phrase for each option of a group, such as "2 replicas". A phrase that begins with "no" is a default. */
-function featuresOf(result: ServiceResult, group: Group, name = groupName(group)): readonly string[] {
+/** A phrase for each option of a group, such as "2 replicas", and if `withDefaults` also such as "no replica". */
+function featuresOf(result: ServiceResult, group: Group, name: string, withDefaults: boolean): readonly string[] {
   const parts = readParts(result.parts);
   const { part, isOverseas, machines } = group;
   const region = isOverseas ? { ...parts, ...parts.overseas } : parts;
@@ -21,15 +21,17 @@ function featuresOf(result: ServiceResult, group: Group, name = groupName(group)
   if (part === "db" && isOverseas) return [some(machines.length, "replica") + where];
   const order: Partial<RentedParts["db"] & RentedParts["queue"]> = region[part] ?? {};
   const { size, maxInFlight, maxLength, dropExpired, replicas = 0, shards = 1, writeQuorum = 1 } = order;
+  const lacking = (feature: string): readonly string[] => (withDefaults ? [`no ${feature}`] : []);
+  const dropping = `expired requests dropped at ${name}`;
   return [
     some(part === "db" ? 1 : machines.length, size ? `${size} ${nouns[part]}` : nouns[part]) + where,
-    shards > 1 ? `${shards} shards` : "no shards",
-    replicas > 0 ? some(replicas, "replica") : "no replica",
-    writeQuorum > 1 ? `a write quorum of ${writeQuorum}` : "no wait for replicas",
-    maxInFlight === undefined ? `no limit at ${name}` : `a concurrency limit of ${maxInFlight} at ${name}`,
-    maxLength === undefined ? "no queue limit" : `a queue limit of ${maxLength}`,
-    `${dropExpired ? "" : "no "}expired requests dropped at ${name}`,
-  ];
+    shards > 1 ? `${shards} shards` : lacking("shards"),
+    replicas > 0 ? some(replicas, "replica") : lacking("replica"),
+    writeQuorum > 1 ? `a write quorum of ${writeQuorum}` : lacking("wait for replicas"),
+    maxInFlight === undefined ? lacking(`limit at ${name}`) : `a concurrency limit of ${maxInFlight} at ${name}`,
+    maxLength === undefined ? lacking("queue limit") : `a queue limit of ${maxLength}`,
+    dropExpired ? dropping : lacking(dropping),
+  ].flat();
 }
 
 interface PartChanges {
@@ -44,8 +46,9 @@ export function changesBetween(before: ServiceResult, result: ServiceResult): Pa
   const phrases = groupsOf(result).flatMap((group) => {
     const oldGroup = earlier.get(keyOf(group));
     // Describe the old group by the new one's name, or "the web server" and "the web servers" would count as a change.
-    const old = oldGroup && featuresOf(before, oldGroup, groupName(group));
-    const added = featuresOf(result, group).filter((text) => !(old ? old.includes(text) : text.startsWith("no ")));
+    const name = groupName(group);
+    const old = oldGroup ? featuresOf(before, oldGroup, name, true) : [];
+    const added = featuresOf(result, group, name, oldGroup !== undefined).filter((text) => !old.includes(text));
     if (added.length > 0) groups.push(keyOf(group));
     return added;
   });

@@ -101,7 +101,7 @@ export class TraceBuilder {
     this.events.push({ kind: "crash", node: name, at });
     if (!savedLost) return;
     this.#savedData.delete(node);
-    this.events.push({ kind: "condition", node: name, at, what: "loses its saved data" });
+    this.events.push({ kind: "condition", node: name, at, what: "loses its saved data", losesDisk: true });
   }
 
   #lose(node: number, message: number, why: "drop" | "down", at: number): void {

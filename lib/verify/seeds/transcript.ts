@@ -113,7 +113,7 @@ function diskFaultsOf({ node, effectsKept }: StepEvent, events: readonly TraceEv
 /** Infers what a crash left on the node's disk from `next`, the event after the crash. */
 function diskAfterCrash(next: TraceEvent | undefined, node: NodeId): Survives | undefined {
   // The checker records a lost disk as a condition.
-  if (next?.kind === "condition" && next.node === node && next.what === "loses its saved data") return "lost";
+  if (next?.kind === "condition" && next.node === node && next.losesDisk) return "lost";
   if (next?.kind !== "save" || next.node !== node || !next.fate) return undefined;
   if (next.fate === "torn") return "torn";
   return next.saved === null ? "lost" : "previous";

@@ -1,6 +1,7 @@
 /** How a run becomes stops and pictures: the sentences for faults, merging, and the lines beside a machine. */
 // @module-tag long
 import {
+  clock,
   crash,
   cutLinks,
   delay,
@@ -52,6 +53,7 @@ test.each<[string, Fault[], string[]]>([
     [crash("Ann", { atMs: 15 })],
     ["Ann crashes.", "The message “1” from B to Ann is lost: Ann is down.", ends],
   ],
+  ["a clock's jump", [clock("B", { atMs: 5, jumpMs: -3 })], ["B's clock jumps 3 ms back.", ends]],
   ["a pause", [pause("B", { atMs: 5, untilMs: 15 })], ["B pauses.", "B resumes.", ends]],
   ["a lost request", [drop({ from: "Ann", to: "B", nth: 2 })], [`${lost}.`, waits]],
   [

@@ -1,6 +1,7 @@
 /**
- * Legacy names of guards, the named conditions in a protocol's handlers that an experiment can disable. A stored link
- * names the guard that it switches off, so `withoutGuards` still accepts these names.
+ * Legacy names of guards, the named conditions in a protocol's handlers that an experiment can disable. The code of
+ * links and edited notebooks passes these names to `explore`, `knockOut` and `withoutGuards`, so they cannot be
+ * replaced when a link is read. Nor when an option is read: a reader's own protocol may have a guard of such a name.
  */
 
 /** Maps a renamed guard's name to its previous one. A guard that was renamed twice has two entries. */

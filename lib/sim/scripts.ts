@@ -4,7 +4,7 @@ import type { Call, Script, ScriptCommand } from "../base/data/clients";
 import { frozenCopy } from "../base/data/data";
 import { checkTime, OptionError } from "../base/options/errors";
 import type { Data, Millis } from "../base/protocol";
-import { HandlerError } from "../base/step";
+import { HandlerError, thrownText } from "../base/step";
 import type { SimulatedNode, Arrival } from "./node";
 import { createRandom } from "./random";
 import type { Recording } from "./recording";
@@ -134,7 +134,7 @@ export class Scripts<Node extends SimulatedNode> {
     } catch (error) {
       const text = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
       const failure = new HandlerError("script", node.id, { kind: "start", saved: null }, text, { cause: error });
-      failure.message = `client ${node.id}: its script threw ${text}`;
+      failure.message = `client ${node.id}: its script ${thrownText(error)}`;
       this.scheduler.fail(failure);
     }
   }

@@ -97,7 +97,8 @@ function FrameRow({
     // The chosen row grows, and its last lines may end up below the window.
     requestAnimationFrame(() => (currentTarget as Element).scrollIntoView({ block: "nearest" }));
   };
-  const facts = [frame.when, frame.times && `${frame.times} times`].filter(Boolean);
+  const moment = [frame.when, frame.links].filter(Boolean).join(", ");
+  const facts = [moment, frame.times && `${frame.times} times`].filter(Boolean);
   return (
     <tr class={isSelected ? "story-frame is-chosen" : "story-frame"} onClick={choose}>
       <th scope="row">{frame.step}</th>

@@ -144,8 +144,7 @@ function mutantProblem(
   // impossible move in a schedule, or an error in a lab's first stage.
   if (failed.length < result.checks.length || mayFailAll) return undefined;
   // An answer with global state carries it from check to check, so it may look right when tried once.
-  if (result.checks.some(({ message, note = "" }) => `${message} ${note}`.includes("remembers something")))
-    return undefined;
+  if (result.checks.some(({ hasHiddenState }) => hasHiddenState)) return undefined;
   return "passes no check, so nobody would think that it is right; give it a smaller mistake, or add an easier check";
 }
 

@@ -11,7 +11,7 @@ import type { Effect, Environment, Input } from "./types";
 
 export { runningHandler } from "./nondeterminism";
 export { Recorder } from "./recorder";
-export { HandlerError, handlerName, kindOf, Refusal } from "./types";
+export { HandlerError, handlerName, kindOf, Refusal, thrownText } from "./types";
 export type { Effect, EffectSink, Environment, Input } from "./types";
 
 /** The result of one step. */

@@ -9,7 +9,7 @@ import { messageOf } from "../text/error-message";
 import { currentStep } from "./current-out";
 import { handlerMonitor } from "./nondeterminism";
 import { isDiscardedData, returnedStateProblem, asyncHandlerProblem } from "./returned";
-import { HandlerError, handlerName, Misstep, Refusal } from "./types";
+import { HandlerError, handlerName, Refusal, thrownText } from "./types";
 import type { Effect, EffectSink, Environment, Input, RemarkWeight } from "./types";
 
 /** A handler that sends more than this in one step is taken to be in an infinite loop. */
@@ -321,14 +321,13 @@ function unfrozenCopyOf(input: Input): Input {
 
 function reasonOf(error: unknown): string {
   if (error instanceof PlainDataError) return `: ${error.message}`;
-  // A `Misstep` is the failure of a handler that ran in a sandbox; a `Refusal` is an effect that the host rejected.
-  if (error instanceof Misstep) return error.message;
+  // A `Refusal` is an effect that the host rejected.
   if (error instanceof Refusal) return `called ${error.message}`;
   const text = messageOf(error);
   if (error instanceof TypeError && /read only|not extensible|Cannot delete|Cannot add/.test(text)) {
     return `wrote to something that it shares with others (${text}): messages are frozen, so copy them first`;
   }
-  return `threw ${error instanceof Error ? `${error.name}: ${text}` : text}`;
+  return thrownText(error);
 }
 
 /** Formats a timer's delay, preserving NaN and Infinity, which JSON would turn into null. */

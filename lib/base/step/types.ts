@@ -96,12 +96,23 @@ export class Refusal extends Error {
   override readonly name = "Refusal";
 }
 
-/**
- * Reports the failure of a handler that ran elsewhere, such as in the grader's sandbox. The message is appended to the
- * handler's name, for example `was stopped after 1000 steps`.
- */
+/** Reports the failure of code that ran elsewhere, such as a handler in the grader's sandbox. */
 export class Misstep extends Error {
-  override readonly name = "Misstep";
+  override readonly name: string = "Misstep";
+
+  /** What follows the name of the code that failed, for example `was stopped after 1000 steps`. */
+  get reason(): string {
+    return this.message;
+  }
+}
+
+/** A node's state has outgrown the sandbox's size limit. */
+export class StateTooLong extends Misstep {}
+
+/** What follows the name of a handler, script or property that threw `error`: `threw TypeError: …`. */
+export function thrownText(error: unknown): string {
+  if (error instanceof Misstep) return error.reason;
+  return `threw ${error instanceof Error ? `${error.name}: ${error.message}` : String(error)}`;
 }
 
 /** A handler threw, changed a message, or did something that a protocol may not do. */

@@ -121,7 +121,7 @@ export interface SmallCase {
 }
 
 /** The verdict of one check, with its feedback. */
-export interface Outcome extends Pick<CheckResult, "isReplayed" | "isShown"> {
+export interface Outcome extends Pick<CheckResult, "isReplayed" | "isShown" | "hasHiddenState"> {
   readonly passed: boolean;
   /** In a lab: the index of the trial whose run fails. */
   readonly trial?: number;

@@ -141,6 +141,8 @@ export interface CheckResult {
   readonly isReplayed?: true;
   /** Only in a judge's report: the failure is not explained, because the first pass has done that. */
   readonly isShown?: true;
+  /** The answer's results depend on earlier calls. */
+  readonly hasHiddenState?: true;
   /** Metrics of the answer, such as messages per operation. */
   readonly measures?: readonly Measure[];
 }

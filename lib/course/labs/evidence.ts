@@ -60,8 +60,10 @@ export interface StoryFrame {
   readonly title: string;
   /** The fields of the message, for example `term=1 prevIndex=0`. */
   readonly message?: string;
-  /** The time, and the cut links if they have changed: `326 ms, links cut: A ↔ B, C`. */
+  /** The time: `326 ms`. */
   readonly when?: string;
+  /** The cut links, if they have changed since the frame before: `links cut: A ↔ B, C`. */
+  readonly links?: string;
   readonly actions: readonly StoryAction[];
   /** The columns after this step. */
   readonly cells: readonly StoryCell[];

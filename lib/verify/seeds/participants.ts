@@ -1,6 +1,7 @@
 /** Types for replaying a schedule (a list of moves): the system that is run, its nodes, and how a run can fail. */
 import type { Script } from "../../base/data/clients";
 import type { AnyProtocol, Millis, NodeId, Property } from "../../base/protocol";
+import type { HandlerError } from "../../base/step";
 import { SimulatedNode } from "../../sim/node";
 import type { Range, Timing } from "./timing";
 
@@ -58,4 +59,6 @@ export interface ReplayFailure {
   readonly sentence: string;
   /** The node whose move caused the failure. */
   readonly node?: NodeId;
+  /** For `fail`: the handler's error. */
+  readonly error?: HandlerError;
 }

@@ -374,8 +374,9 @@ export class ScheduleReplayer implements Scheduler<ReplayedNode> {
     node.timeout = undefined;
   }
 
-  fail({ protocol, input, node, message: sentence }: HandlerError): void {
-    this.wrong = { kind: "fail", name: `${protocol} ${input.kind}`, sentence, node };
+  fail(error: HandlerError): void {
+    const { protocol, input, node, message: sentence } = error;
+    this.wrong = { kind: "fail", name: `${protocol} ${input.kind}`, sentence, node, error };
     this.recording.add({ kind: "fail", at: this.now, node, what: sentence });
   }
 }

@@ -1,5 +1,6 @@
 /** `ScheduledRun`, the result of shrinking and of `playSchedule`. It can be drawn, printed and replayed. */
 import type { AnyProtocol, NodeId } from "../../base/protocol";
+import type { HandlerError } from "../../base/step";
 import type { BrokenProperty } from "../../sim/properties";
 import type { Traced } from "../../base/trace/replay";
 import type { Trace } from "../../base/trace/trace";
@@ -32,6 +33,7 @@ export class ScheduledRun implements Traced {
   readonly headlines: readonly string[];
 
   readonly #participants: Participants;
+  readonly #error: HandlerError | undefined;
   readonly #steps: readonly StepDescription[];
   /** `sentence`, but with the failing step's number in place of its message. */
   readonly #sentenceByNumber: string;
@@ -72,6 +74,7 @@ export class ScheduledRun implements Traced {
     this.schedule = schedule;
     failure = replay.wrong ?? failure;
     if (failure) this.property = failure.name;
+    this.#error = failure?.error;
     const lastStep = replay.wrong ? steps.at(-1) : failingStep;
     this.sentence = describeFailure(failure, lastStep && `when ${lastStep.event}`);
     this.#sentenceByNumber = describeFailure(failure, lastStep && `in step ${steps.indexOf(lastStep) + 1}`);
@@ -83,6 +86,11 @@ export class ScheduledRun implements Traced {
   /** The failure, in the same form as a simulation's `violation`. */
   get violation(): BrokenProperty | undefined {
     return this.property === undefined ? undefined : { property: this.property, what: this.sentence };
+  }
+
+  /** The error of the handler that failed last, if that is the run's failure. */
+  get error(): HandlerError | undefined {
+    return this.#error;
   }
 
   /** The run's nodes, protocols and properties, for continuing it. */

@@ -91,6 +91,7 @@ describe("an answer that remembers something between calls", () => {
     });
     const { checks, printed } = await fromFile(exercise, counting);
     expect(checks[0]!.note).toContain("only after other calls");
+    expect(checks[0]!.hasHiddenState).toBe(true);
     expect(checks[0]!.calls).toEqual([
       "  1. f(2) → 2",
       "  2. f(2) → 3   ✗ the same input as before, but a different result",

@@ -223,7 +223,7 @@ test("the tallest list loses its middle, and colours take no room", () => {
 test("a storyboard without room drops its least important step, but not that step's delay and cut links", () => {
   const frames = [
     frameOf(1, "A asks", { rank: 1 }),
-    frameOf(2, "B waits", { rank: 2, waits: ["Ask is delayed"], when: "5 ms, links cut: A → B" }),
+    frameOf(2, "B waits", { rank: 2, waits: ["Ask is delayed"], when: "5 ms", links: "links cut: A → B" }),
     frameOf(13, "A fails", { rank: 0, when: "9 ms" }),
   ];
   const linesIn = (room: number) =>

@@ -15,6 +15,7 @@ import { callLog } from "../feedback/call-log";
 import type { Call } from "../feedback/call-log";
 import { numberedSteps } from "../feedback/call-text";
 import type { CheckOptions } from "./kinds";
+import { comparisonText } from "../feedback/comparison-text";
 import { dataText, differenceOf, firstDifferent, isRecord } from "../feedback/difference";
 import { isTypeError, malformedResultText, checkErrorFeedback, Wrong } from "../exercise";
 import type { Check } from "../exercise";
@@ -87,7 +88,7 @@ export function generated<Args extends readonly Argument[]>(options: GeneratedOp
       log?.restart(calls);
       if ("fault" in actual) {
         const texts = { expected: dataText(reference), happened: actual.fault };
-        const message = `${describeInput(args)}: expected ${texts.expected}, got ${texts.happened}`;
+        const message = `${describeInput(args)}: ${comparisonText(texts)}`;
         return { ...failure, message, ...texts };
       }
       const isSame = (one: Data, other: Data): boolean => isNear(one, other, tolerance);
@@ -95,7 +96,7 @@ export function generated<Args extends readonly Argument[]>(options: GeneratedOp
       if (log !== undefined) log.compared = compared.logEntry;
       // `step` and `place` are texts that say which result is wrong, and where in it.
       const { place, ...texts } = differenceOf(compared.expected, compared.happened);
-      const message = `${describeInput(args)}${steps ? "" : step}${place}: expected ${texts.expected}, got ${texts.happened}`;
+      const message = `${describeInput(args)}${steps ? "" : step}${place}: ${comparisonText(texts)}`;
       const lines = steps && numberedSteps(steps(answer, args));
       const markedCalls = lines && { calls: [...lines.slice(0, -1), markedWrong(lines.at(-1)!, "wrong")] };
       return { ...failure, message, ...texts, ...markedCalls };

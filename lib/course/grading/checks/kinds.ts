@@ -5,6 +5,7 @@
 import { sameData } from "../../../base/data/data";
 import type { Data } from "../../../base/data/data";
 import type { Millis } from "../../../base/protocol";
+import { thrownText } from "../../../base/step";
 import { checkSeedsWithin } from "../../../verify/seeds/check-seeds";
 import type { CheckSeedsOptions, ScheduledRun, SeedsReport } from "../../../verify/seeds";
 import { simulateOnce } from "../../../sim/simulate";
@@ -17,8 +18,9 @@ import { counted } from "../../../verify/explore/limits";
 import type { Counterexample, Exploration, ExploreOptions, Verdict } from "../../../verify/explore";
 import type { Answer } from "../realm/answer";
 import { callLog } from "../feedback/call-log";
+import { comparisonText } from "../feedback/comparison-text";
 import { dataText, differenceOf } from "../feedback/difference";
-import { malformedResultText, Wrong } from "../exercise";
+import { isTypeError, malformedResultText, Wrong } from "../exercise";
 import type { Check, FailingRun, Outcome, Setting, SmallCase } from "../exercise";
 import { endingOf, statesNote } from "../feedback/run-ending";
 import { plural } from "../../../base/text/plural";
@@ -65,15 +67,14 @@ export function expectEqual(actual: Data, expected: Data, label: string): void {
   if (sameData(actual, expected)) return log?.met();
   if (log !== undefined) log.compared = { expected, happened: actual };
   const { place, ...texts } = differenceOf(expected, actual);
-  throw new Wrong({ message: `${label}${place}: expected ${texts.expected}, got ${texts.happened}`, ...texts });
+  throw new Wrong({ message: `${label}${place}: ${comparisonText(texts)}`, ...texts });
 }
 
 /** Asserts that `actual` is a number from `min` to `max`, inclusive. @throws Wrong otherwise */
 export function expectBetween(actual: Data, min: number, max: number, label: string): void {
   if (typeof actual === "number" && actual >= min && actual <= max) return callLog()?.met();
-  const expected = `from ${min} to ${max}`;
-  const actualText = dataText(actual);
-  throw new Wrong({ message: `${label}: expected ${expected}, got ${actualText}`, expected, happened: actualText });
+  const texts = { expected: `from ${min} to ${max}`, happened: dataText(actual) };
+  throw new Wrong({ message: `${label}: ${comparisonText(texts)}`, ...texts });
 }
 
 /** Asserts a condition. @throws Wrong with `message` unless `holds` */
@@ -154,8 +155,8 @@ function seedsOutcome(
   }
   if (!first) return { passed: true, coverage, message: coverage };
   const run = failingRunOf(report, first.sentence, check, wrongAtMs);
-  const message = cleanMessage(run?.sentence ?? first.sentence);
   const { smallest, fewestFaults } = report;
+  const message = blamingAnswer(run?.sentence ?? first.sentence, fewestFaults?.failure);
   const isWholeRun = fewestFaults !== undefined && run?.traced === fewestFaults;
   // A note with the nodes' final states.
   const ending = smallest ? endingOf(smallest) : isWholeRun ? statesNote(fewestFaults, fewestFaults.states) : {};
@@ -195,7 +196,8 @@ export function toFailingRun(run: ScheduledRun | Counterexample): FailingRun {
   // For a stuck run, include the later events too: only they show that it makes no progress.
   const laterLines = linesAfter(run);
   const size = ("size" in run ? run.size : run.steps) + laterLines.length;
-  return { traced: run, sentence: cleanMessage(describeViolation(run)), lines: [...run.lines, ...laterLines], size };
+  const sentence = blamingAnswer(describeViolation(run), "size" in run ? run.error : undefined);
+  return { traced: run, sentence, lines: [...run.lines, ...laterLines], size };
 }
 
 /** For a counterexample that gets stuck: the lines that show how the run could continue. */
@@ -218,13 +220,13 @@ function describeViolation(run: ScheduledRun | Counterexample): string {
   return `the run below is stuck: ${when}, ${obstacle} to the goal "${property}"; the remaining events show one way the run could continue`;
 }
 
-/** Removes internal details from a message: the name `AnswerError`, and a check's TypeError on a malformed result. */
-function cleanMessage(sentence: string): string {
-  // "failed: merge threw TypeError…" is already clean. That TypeError is the answer's own, so it must stay.
-  if (/failed: (?:\S+|the answer) threw /.test(sentence)) return sentence;
-  return sentence.replace(/threw (?:AnswerError: |(TypeError: .*))/s, (_all, typeError: string | undefined) =>
-    typeError === undefined ? "failed: " : `failed: the answer returned ${malformedResultText}`,
-  );
+/**
+ * Rewords the sentence about a handler's TypeError. The answer's own errors arrive as `AnswerError`, so it was
+ * the check's code around the answer that threw it, on a malformed result.
+ */
+function blamingAnswer(sentence: string, { cause }: { readonly cause?: unknown } = {}): string {
+  if (!isTypeError(cause)) return sentence;
+  return sentence.replace(thrownText(cause), `failed: the answer returned ${malformedResultText}`);
 }
 
 /** Options of `exhaustive`. */
@@ -258,13 +260,13 @@ function explorationOutcome(exploration: Exploration): Outcome {
     failedVerdict?.kind === "sometimes"
       ? `${goalNotReachedIn(failedVerdict.property)} any run (${counted(distinct, "state")} checked)`
       : `${failedVerdict?.property ?? "the exploration"}: ${failedVerdict?.text ?? "unknown"}`;
-  const message = cleanMessage(failure?.error.message ?? run?.sentence ?? noRunMessage);
+  const message = blamingAnswer(failure?.error.message ?? run?.sentence ?? noRunMessage, failure?.error);
   // An unreached goal has no failing step.
   const coverage =
     run || failure ? `violated ${describeDepth(exploration)}, ${counted(distinct, "state")} checked` : noRunMessage;
   // For an unreached goal, `instead` is a fault-free run that shows what happens instead.
   const fallbackRun = failedVerdict?.instead && { ...toFailingRun(failedVerdict.instead), sentence: message };
-  const failingRun = run ?? fallbackRun;
+  const failingRun = run ? { ...run, sentence: blamingAnswer(run.sentence, failure?.error) } : fallbackRun;
   return {
     passed: false,
     coverage,

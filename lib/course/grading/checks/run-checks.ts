@@ -12,7 +12,7 @@ import type { Call } from "../feedback/call-log";
 import { example } from "./kinds";
 import { isTypeError, malformedResultText, checkErrorFeedback, Wrong } from "../exercise";
 import type { Check, Exercise, FailingRun, Outcome, Setting } from "../exercise";
-import { memoryNote, detectHiddenState, withCase, withMissingResult, withStoppedCall } from "../feedback/failing-case";
+import { remembers, detectHiddenState, withCase, withMissingResult, withStoppedCall } from "../feedback/failing-case";
 import type { CaseOutcome, HiddenStateStatus } from "../feedback/failing-case";
 import { withPurityChecks } from "./pure";
 import { TakesTooLong } from "../realm/realm";
@@ -263,10 +263,10 @@ function reviewOutcome(
       const hiddenState = previousStatus === "not seen" ? detectHiddenState(log) : undefined;
       const newStatus = hiddenState === undefined ? previousStatus : "seen";
       if (outcome.passed) return [hiddenState === undefined ? outcome : { ...hiddenState, passed: false }, newStatus];
-      // `withCase` adds the calls that led to the failure; `memoryNote` tells the learner about the hidden state.
+      // `withCase` adds the calls that led to the failure; `remembers` tells the learner about the hidden state.
       if (check.kind === "example" && !isBrief)
         return [withMissingResult(withCase(outcome, log, newStatus)), newStatus];
-      return [newStatus === "seen" ? { ...hiddenState, ...outcome, note: memoryNote } : outcome, newStatus];
+      return [newStatus === "seen" ? { ...hiddenState, ...outcome, ...remembers } : outcome, newStatus];
     });
   } catch {
     // A replayed answer may return malformed data. The verdict stands, and only the explanation is lost.
@@ -299,7 +299,7 @@ function runCheck(check: Check, answer: Answer, setting: Setting, isCalled: () =
       const hint = `${returnHint} JavaScript says: ${message}`;
       return { passed: false, message: `the answer returned ${malformedResultText}`, hint };
     }
-    return { passed: false, message: message.replace("threw AnswerError: ", "failed: ") };
+    return { passed: false, message };
   }
 }
 
@@ -326,6 +326,7 @@ function resultOf(check: Check, outcome: Outcome, replayCellCode: string, drawWi
     message,
     ...(outcome.unchecked && { unchecked: true }),
     ...(outcome.isReplayed && { isReplayed: true }),
+    ...(outcome.hasHiddenState && { hasHiddenState: true }),
     ...(outcome.isShown && { isShown: true }),
     ...(expected === undefined ? {} : { expected }),
     ...(happened === undefined ? {} : { happened }),

@@ -13,6 +13,7 @@ import { dataText as shortText } from "../../../base/trace/format-value";
 import type { Answer } from "../realm/answer";
 import { example, expectTrue, toFailingRun } from "./kinds";
 import type { CheckOptions } from "./kinds";
+import { comparisonText } from "../feedback/comparison-text";
 import { dataText } from "../feedback/difference";
 import { Wrong } from "../exercise";
 import type { Check, Outcome } from "../exercise";
@@ -195,7 +196,7 @@ export function expectShort(answer: Answer, wrong: SimulateOptions, maxMoves: nu
   if (moves.length <= maxMoves) return;
   const texts = { expected: `from 1 to ${maxMoves}`, happened: String(moves.length) };
   const label = `the number of moves${exported === "schedule" ? "" : ` in ${exported}`}`;
-  const message = `${label}: expected ${texts.expected}, got ${texts.happened}`;
+  const message = `${label}: ${comparisonText(texts)}`;
   // `longCase` lists the moves, and marks those that can be removed.
   throw new Wrong({ message, ...texts, ...longCase(wrong, moves) });
 }

@@ -21,6 +21,11 @@ export interface Unwritten {
   readonly line: number;
 }
 
+/** What a stub throws. Learners' answers have copies of this text, and so only the text can identify it. */
+export const stubErrorText = "not written yet";
+
+const placeholderPattern = new RegExp(String.raw`^\s+(?:void [[\w]|throw new Error\("${stubErrorText})`);
+
 /**
  * The functions that the answer has left as in the stub, and that have a placeholder there: a line such as `void
  * state;` or `throw new Error("not written yet")`.
@@ -32,7 +37,7 @@ export function unwrittenFunctions(answer: string, stub: string): readonly Unwri
   const whole = answerCode.join("");
   const found = new Map<number, Unwritten>();
   for (const [at, placeholder] of lines.entries()) {
-    if (!/^\s+(?:void [[\w]|throw new Error\("not written yet)/.test(placeholder)) continue;
+    if (!placeholderPattern.test(placeholder)) continue;
     const isOutside = (index: number): boolean =>
       stubCode[index] !== "" && lines[index]!.search(/\S/) < placeholder.search(/\S/);
     // The function runs from `first` to `last`: the nearest lines of code that are indented less than its placeholder.

@@ -7,6 +7,7 @@ import { callLines } from "../feedback/call-text";
 import { maxCaseCalls } from "../feedback/failing-case";
 import type { GuestReply } from "../realm/guest";
 import type { Slip } from "../result";
+import { stubErrorText } from "./source-mistakes";
 
 const faultOf = (call: Call) => replyOf(call) as Extract<GuestReply, { kind: "fault" }>;
 
@@ -18,7 +19,7 @@ export function throwingCalls({ outcome, log }: Failure): readonly Call[] {
     if (call.threw !== true) return false;
     const message = String(faultOf(call).message);
     if (outcome.message.includes(message.slice(0, 80))) return true;
-    return / threw (?:Type|Reference)Error/.test(message) && !call.asked.includes('"$defined"');
+    return faultOf(call).isSlip === true && !call.asked.includes('"$defined"');
   };
   const { calls = [] } = log;
   const shown = outcome.case?.calls ?? [];
@@ -43,7 +44,7 @@ export function thrownSlip(calls: readonly Call[], printed: readonly (readonly s
   const { message, where } = faultOf(calls.at(-1)!);
   const lines = callLines(calls, { at: calls.length - 1, text: "fails" }, printed);
   return {
-    kind: String(message).endsWith("not written yet") ? "stub" : "error",
+    kind: String(message).endsWith(stubErrorText) ? "stub" : "error",
     message: String(message),
     ...placeOf(where),
     calls: lines.filter((text) => text.trim() !== message),

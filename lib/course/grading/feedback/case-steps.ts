@@ -15,6 +15,7 @@ import { argumentsOf, CallLog, failingCalls, withCallLog, maxRecentCalls, replyO
 import type { Call, CallReplayer } from "./call-log";
 import { callWriter, codeText, effectsOf } from "./call-text";
 import type { Mark } from "./call-text";
+import { comparisonText } from "./comparison-text";
 import { firstDifferent } from "./difference";
 import type { Outcome } from "../exercise";
 import { maxCaseCalls, markOf, sameReply } from "./failing-case";
@@ -178,10 +179,11 @@ function withCreations(plan: Plan, { created }: CallLog): Plan {
 }
 
 /** Plans one step per call, up to the call that `mark` identifies as wrong. */
-function callsPlan(allCalls: readonly Call[], mark: Mark | undefined, { expected, happened }: Outcome): Plan {
+function callsPlan(allCalls: readonly Call[], mark: Mark | undefined, outcome: Outcome): Plan {
   const calls = allCalls.slice(0, mark === undefined ? undefined : mark.at + 1);
   const { shared, written: formatCall } = callWriter(calls);
-  const comparison = expected === undefined || expected === happened ? "" : `expected ${expected}, got ${happened}`;
+  const comparison =
+    outcome.expected === undefined || outcome.expected === outcome.happened ? "" : comparisonText(outcome);
   const steps = calls.flatMap((call, callIndex) => {
     const reply = replyOf(call);
     const [state] = call.request.draft === true ? argumentsOf(call) : [];

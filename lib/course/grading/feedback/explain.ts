@@ -8,8 +8,9 @@ import { hasBrokenIt, isStopped, isUnchecked, stageResults, scoreSummary, starte
 import { failureOfStep, ladderRemark, stepHeading, stepShownBy, stepSigns, topStepOf } from "../stages";
 import { isQuick, isStaged, ladderOf } from "../forms";
 import { isMarkedWrong, isPrintedLine } from "./case-lines";
-import { fitted, heightOf } from "./fit-to-terminal";
-import type { ReportPart } from "./fit-to-terminal";
+import { comparisonText } from "./comparison-text";
+import { fitted, gapOf, heightOf, textsOf } from "./fit-to-terminal";
+import type { ReportLine, ReportPart } from "./fit-to-terminal";
 import { measureHistories, measureText } from "./measures";
 import {
   failuresToShow,
@@ -61,8 +62,7 @@ type Settings = Required<Omit<ExplainOptions, "file">>;
  * colours, because the lines quote the answer, which must not move a terminal's cursor.
  */
 const joinReport = (parts: readonly ReportPart[]): string =>
-  parts
-    .flat()
+  textsOf(parts)
     .filter((line, index, lines) => line !== "" || lines[index - 1] !== "")
     .join("\n")
     .replaceAll(/(\p{Cc})(\[[\d;]*m)?/gu, (all, control: string, colour: string = "") =>
@@ -368,7 +368,13 @@ function labFailureLines(check: CheckResult, settings: Settings, step?: StepResu
   lines.push(...evidenceLines(evidence!, message, seed, settings.maxLines - otherHeight), ...hintLines);
   if (run === undefined) return lines;
   if (full) lines.push("", ...runLines(run, "The whole run:", { ...settings, diagram: false }));
-  else lines.push(cutInTheMiddle(printedLines(run), seeAll).map((line) => `  ${line}`));
+  else
+    lines.push(
+      withGap(
+        printedLines(run).map((line) => `  ${line}`),
+        seeAll,
+      ),
+    );
   if (!full && seeAll !== "") lines.push(`  ${emphasis.quiet("The whole run:")} ${seeAll}`);
   if (replay !== undefined)
     lines.push("  To replay it in a notebook cell:", ...replay.split("\n").map((line) => `    ${line}`));
@@ -391,9 +397,10 @@ export const plainHint = (hint: string): string =>
     .join("`");
 
 /** The "expected:" and "happened:" lines of a failure, unless its message has both values; or a design's figures. */
-export function expectation({ message, expected, happened, service }: CheckResult): readonly string[] {
+export function expectation(check: CheckResult): readonly string[] {
+  const { message, expected, happened, service } = check;
   if (service) return verdictLines(service);
-  if (message.includes(`expected ${expected}, got ${happened}`)) return [];
+  if (message.includes(comparisonText(check))) return [];
   return [
     ...(expected === undefined ? [] : [`expected: ${expected}`]),
     ...(happened === undefined ? [] : [`happened: ${happened}`]),
@@ -404,13 +411,17 @@ function runLines(run: ShownRun, title: string, { full, diagram, seeAll }: Setti
   const lines: ReportPart[] = [
     `  ${title}`,
     // With `isLaidOut`, the lines are already numbered and formatted.
-    run.isLaidOut === true ? run.lines : full ? numberLines(run.lines) : condenseRunLines(run.lines, seeAll),
+    run.isLaidOut === true
+      ? run.lines
+      : full
+        ? numberLines(run.lines)
+        : withGap(collapseCycles(run.lines, seeAll), seeAll),
   ];
   const printed = printedLines(run).map((line) => `  ${line}`);
-  if (printed.length > 0) lines.push("", full ? printed : cutInTheMiddle(printed, seeAll));
+  if (printed.length > 0) lines.push("", full ? printed : withGap(printed, seeAll));
   if (!diagram || run.diagram === "") return lines;
   const rows = run.diagram.split("\n").map((line) => `  ${line}`);
-  return [...lines, "", full ? rows : cutInTheMiddle(rows, seeAll)];
+  return [...lines, "", full ? rows : withGap(rows, seeAll)];
 }
 
 /** Formats the nodes' console output in a run, grouped by step. */
@@ -434,8 +445,12 @@ const maxLineLength = 320;
 /** The longest cycle of lines that is collapsed, such as a request, its reply and a timer. */
 const maxCycleLength = 8;
 
-/** The numbered lines of a run. Cycles that differ only in their times are collapsed into a count. */
-export function condenseRunLines(lines: readonly string[], seeAll = ""): readonly string[] {
+/** The numbered lines of a run, without repetitions and without the middle of a long run. */
+export const condenseRunLines = (lines: readonly string[]): readonly string[] =>
+  cutInTheMiddle(collapseCycles(lines, ""));
+
+/** Numbers a run's lines. Cycles that differ only in their times are collapsed into a count. */
+function collapseCycles(lines: readonly string[], seeAll: string): readonly string[] {
   const linesWithoutTimes = lines.map((line) => line.replaceAll(/^\s*\d+\.\d+|[\d.,]+ ms\b/g, "").trim());
   const numberedLines = numberLines(lines).map((line) =>
     line.length > maxLineLength ? `${line.slice(0, maxLineLength - 1)}…` : line,
@@ -459,7 +474,7 @@ export function condenseRunLines(lines: readonly string[], seeAll = ""): readonl
     );
     index += Math.max(0, repeatedLines - 1);
   }
-  return cutInTheMiddle(output, seeAll);
+  return output;
 }
 
 const seeAllSuffix = (seeAll: string): string => (seeAll === "" ? "" : ` (${seeAll} shows all)`);
@@ -468,13 +483,11 @@ const headLineCount = 25;
 const tailLineCount = 15;
 
 /** Keeps the first and the last lines of a long list: the start of a run, and its failure. */
-export function cutInTheMiddle(lines: readonly string[], seeAll = ""): readonly string[] {
+export const cutInTheMiddle = (lines: readonly string[]): readonly string[] => textsOf([withGap(lines, "")]);
+
+function withGap(lines: readonly string[], seeAll: string): readonly ReportLine[] {
   const omittedCount = lines.length - headLineCount - tailLineCount;
   // Omitting only a few lines saves nothing.
   if (omittedCount < 5) return lines;
-  return [
-    ...lines.slice(0, headLineCount),
-    `       … ${omittedCount} more lines …${seeAllSuffix(seeAll)}`,
-    ...lines.slice(-tailLineCount),
-  ];
+  return [...lines.slice(0, headLineCount), gapOf(omittedCount, seeAllSuffix(seeAll)), ...lines.slice(-tailLineCount)];
 }

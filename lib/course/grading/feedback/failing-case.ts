@@ -11,6 +11,7 @@ import type { Call, CallLog, Compared, WhichCopy } from "./call-log";
 import { callLines, codeText } from "./call-text";
 import type { Mark } from "./call-text";
 import { toFailingSimulation } from "../checks/kinds";
+import { comparisonText } from "./comparison-text";
 import { firstDifferent, isRecord, sameResult } from "./difference";
 import type { Outcome } from "../exercise";
 import { statesNote } from "./run-ending";
@@ -18,11 +19,16 @@ import { statesNote } from "./run-ending";
 /** The most calls that a case shows. A longer case cannot be followed by hand. */
 export const maxCaseCalls = 50;
 
-/** The note for an answer that keeps hidden state between calls. */
-export const memoryNote = "Your code remembers something from earlier calls: the same input gives different results.";
+/** The feedback for an answer that keeps hidden state between calls. */
+export const remembers = {
+  hasHiddenState: true,
+  note: "Your code remembers something from earlier calls: the same input gives different results.",
+} as const;
 
-const orderDependenceNote =
-  "This result occurs only after other calls: a fresh copy of your answer gives a different result. Your code remembers something from earlier calls.";
+const dependsOnOrder = {
+  hasHiddenState: true,
+  note: "This result occurs only after other calls: a fresh copy of your answer gives a different result. Your code remembers something from earlier calls.",
+} as const;
 
 const hiddenStateHint =
   "Which of your variables still has its value when the next call begins? Servers share no memory, and a restart clears it.";
@@ -39,7 +45,8 @@ export interface CaseOutcome extends Outcome {
 export function withMissingResult(outcome: CaseOutcome): CaseOutcome {
   const last = outcome.case?.calls.at(-1);
   if (last?.said !== '{"kind":"value"}' || outcome.happened !== "null") return outcome;
-  return { ...outcome, happened: "undefined", message: outcome.message.replace(/got null$/, "got undefined") };
+  const corrected = { ...outcome, happened: "undefined" };
+  return { ...corrected, message: outcome.message.replace(comparisonText(outcome), () => comparisonText(corrected)) };
 }
 
 /** Adds the calls that led to the failure to the outcome of an `example` check. */
@@ -49,10 +56,14 @@ export function withCase(outcome: Outcome, log: CallLog, hiddenState: HiddenStat
   const copyKind = hiddenState === "not seen" ? "any" : "fresh";
   if (outcome.run !== undefined) return outcome;
   if (outcome.calls !== undefined) {
-    if (dependsOnEarlierCalls(log)) return { ...outcome, note: orderDependenceNote };
+    if (dependsOnEarlierCalls(log)) return { ...outcome, ...dependsOnOrder };
     if (!isStateless || !dependsOnEarlierChecks(log)) return outcome;
     // A fresh copy may fail this check too, so the check's own note stays.
-    return { ...outcome, note: outcome.note === undefined ? memoryNote : `${outcome.note} ${memoryNote}` };
+    return {
+      ...outcome,
+      ...remembers,
+      ...(outcome.note !== undefined && { note: `${outcome.note} ${remembers.note}` }),
+    };
   }
   if (log.run !== undefined)
     return { ...statesNote(log.run, log.run.states), ...outcome, run: toFailingSimulation(log.run, outcome.message) };
@@ -63,7 +74,7 @@ export function withCase(outcome: Outcome, log: CallLog, hiddenState: HiddenStat
   const formattedCase = formatCase(calls, mark);
   if (formattedCase.calls.length > 4 * maxCaseCalls) return withFailingCall(outcome, log);
   const replayed = replayCalls(calls, copyKind);
-  if (replayed === undefined && hiddenState === "seen") return { ...outcome, ...formattedCase, note: memoryNote };
+  if (replayed === undefined && hiddenState === "seen") return { ...outcome, ...formattedCase, ...remembers };
   if (replayed !== undefined && firstChangedIndex(calls, replayed) !== undefined) {
     const demonstration =
       (isStateless ? findDifferingRepeat(calls, log.calls ?? []) : undefined) ??
@@ -71,7 +82,7 @@ export function withCase(outcome: Outcome, log: CallLog, hiddenState: HiddenStat
     return {
       ...outcome,
       ...(demonstration ?? formattedCase),
-      note: orderDependenceNote,
+      ...dependsOnOrder,
       ...(isStateless ? { hint: hiddenStateHint } : {}),
     };
   }
@@ -268,7 +279,7 @@ const maxSequences = 12;
 /** The feedback for an answer whose results depend on earlier calls; undefined if the check's first calls show none. */
 export function detectHiddenState({
   first,
-}: CallLog): Pick<CaseOutcome, "message" | "hint" | "calls" | "case"> | undefined {
+}: CallLog): Pick<CaseOutcome, "message" | "hint" | "calls" | "case" | "hasHiddenState"> | undefined {
   const sequences = sequencesOf(first);
   const stride = Math.ceil(sequences.length / maxSequences);
   // Replay backwards and twice, so that each call has different predecessors than it had in the check.
@@ -283,7 +294,7 @@ export function detectHiddenState({
     findDifferingRepeat(sequence, first) ??
     formatRepeat(sequence.slice(0, at + 1), replayed!.slice(changedIndex - at, changedIndex + 1));
   const message = `${doubledCalls[changedIndex]!.request.name || "the answer"} gives different results for the same input: your code remembers something from earlier calls`;
-  return { message, hint: hiddenStateHint, ...formattedCase };
+  return { message, hint: hiddenStateHint, hasHiddenState: true, ...formattedCase };
 }
 
 /** Groups calls into independent sequences: a function's call by itself, and an object's calls from its creation on. */

@@ -7,7 +7,6 @@ import { Misstep } from "../../../base/step/types";
 import { snapshots } from "../../../base/trace/replay";
 import type { Traced } from "../../../base/trace/replay";
 import type { TraceEvent } from "../../../base/trace/trace";
-import { AnswerError } from "../realm/answer";
 import { nodeStepsIn } from "../realm/system";
 import type { NodeStep } from "../realm/system";
 import type { ShownRun } from "../result";
@@ -50,6 +49,6 @@ export function handleAgain(run: Traced, event: TraceEvent, states: Map<NodeId, 
     for (const { node, state } of snapshots(singleEventRun, { event: 0, states })) states.set(node, state);
   } catch (error) {
     const { cause } = error as Error;
-    if (!(cause instanceof AnswerError || cause instanceof Misstep)) throw error;
+    if (!(cause instanceof Misstep)) throw error;
   }
 }

@@ -5,6 +5,7 @@
  */
 import type { Data } from "../../../base/data/data";
 import type { AnyProtocol, NodeId, Out } from "../../../base/protocol";
+import { Misstep } from "../../../base/step/types";
 
 /** An answer to an exercise. */
 export interface Answer {
@@ -111,7 +112,7 @@ export type AnswerFault =
   | "does not load";
 
 /** Thrown when an answer fails or breaks a rule of the sandbox. The message is written for the learner. */
-export class AnswerError extends Error {
+export class AnswerError extends Misstep {
   override readonly name = "AnswerError";
   constructor(
     readonly fault: AnswerFault,
@@ -119,6 +120,10 @@ export class AnswerError extends Error {
     options?: ErrorOptions,
   ) {
     super(message, options);
+  }
+
+  override get reason(): string {
+    return `failed: ${this.message}`;
   }
 }
 

@@ -89,6 +89,8 @@ export interface NodeReply {
   readonly state?: Patch;
   /** The handler's error, worded to follow the handler's name. */
   readonly fault?: string;
+  /** With `fault`: the state is over its size limit. */
+  readonly isGrowth?: boolean;
   /** A query: the host must choose among this many options, or for 0 read the clock, and then repeat the request. */
   readonly asks?: number;
   /** With `asks`: whether the state is as it was before the step. */
@@ -213,7 +215,10 @@ function makeValueTools({ Fault, expectPlain }: DataTools, copier: ReturnType<ty
     return left;
   };
   const tooLongError = (label: string, max: number): unknown =>
-    new Fault("", `failed: ${label} has more than ${max} characters as JSON; look for something that keeps growing`);
+    new Fault(
+      `long ${label}`,
+      `${label} has more than ${max} characters as JSON; look for something that keeps growing`,
+    );
   /** Throws unless the value is plain data within the size limit. @returns its approximate JSON length */
   const check = (value: unknown, label: string, max: number): number => {
     const left = remainingLength(value, max, 0);
@@ -524,6 +529,8 @@ function makeAccounting(
     const isFrozen = /read.only|not extensible|(?:Cannot|Unable to) (?:delete|add)/.test(formatError(error));
     return `failed with ${formatError(error)}${isFrozen ? "; messages are frozen, so copy them first" : ""}`;
   };
+  const isGrowth = (error: unknown): boolean =>
+    program.left() >= 0 && error instanceof Fault && error.fault === "long state";
   /** Charges a handler call, and the characters of its effects, to the node's budget. Throws if that is exceeded. */
   const charge = (node: NodeInstance, characters: number): void => {
     const { stepsInCall, stepsInLife } = node.limits;
@@ -571,13 +578,13 @@ function makeAccounting(
       feedback.seen = collectCoverage(node);
     }
   };
-  return { reasonOf, charge, runObserved, consoleMode };
+  return { reasonOf, isGrowth, charge, runObserved, consoleMode };
 }
 
 /** Creates the request handler, which runs one step of a node and serialises the reply. */
 function makeNodeHandler(
   program: Program,
-  { reasonOf, charge, runObserved, consoleMode }: ReturnType<typeof makeAccounting>,
+  { reasonOf, isGrowth, charge, runObserved, consoleMode }: ReturnType<typeof makeAccounting>,
   { begin }: StepOut,
   { createNode, handle, validateState, viewChange, stateChange, deepCopy }: ReturnType<typeof makeLifecycle>,
 ): (request: string) => string {
@@ -624,6 +631,7 @@ function makeNodeHandler(
         return `{"asks":${step.asks},"isIntact":${backup !== undefined || Boolean(recipe)}}`;
       }
       fields = `,"fault":${stringify(reasonOf(error, limits) + (program.locate?.(error)?.suffix ?? ""))}`;
+      if (isGrowth(error)) fields += ',"isGrowth":true';
     }
     if (step.hasReadClock) fields += ',"hasReadClock":true';
     if (step.remarks !== "") fields += `,"remarks":[${step.remarks.slice(1)}]`;

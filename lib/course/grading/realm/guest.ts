@@ -66,8 +66,15 @@ export type GuestReply =
     }
   /** The handler needs a value from the host. Repeat the request with that value added to `told`. */
   | { readonly kind: "asks"; readonly asks: readonly [method: string, ...args: unknown[]] }
-  /** `where` is set if the called function threw, and is null if the place is unknown. */
-  | { readonly kind: "fault"; readonly fault: string; readonly message: string; readonly where?: ErrorPlace | null }
+  | {
+      readonly kind: "fault";
+      readonly fault: string;
+      readonly message: string;
+      /** Set if the called function threw, and null if the place is unknown. */
+      readonly where?: ErrorPlace | null;
+      /** It threw a TypeError or a ReferenceError. */
+      readonly isSlip?: boolean;
+    }
   | { readonly kind: "printed"; readonly lines: readonly string[] }
   | { readonly kind: "granted" };
 
@@ -183,6 +190,7 @@ function makeDataTools({ describe, shorten }: TextTools, codeArguments: readonly
       readonly fault: string,
       readonly message: string,
       readonly where?: ErrorPlace | null,
+      readonly isSlip?: boolean,
     ) {}
   }
   class HostQuery {
@@ -297,8 +305,10 @@ function makeObjectTable({ Fault, HostQuery }: DataTools, { formatError, snapsho
     } catch (error) {
       if (error instanceof HostQuery) throw error;
       const where = program.locate?.(error) ?? null;
-      if (error instanceof Fault) throw new Fault(error.fault, error.message, where);
-      throw new Fault("threw", `${name || "the answer"} threw ${formatError(error)}`, where);
+      if (error instanceof Fault) throw new Fault(error.fault, error.message, where, error.isSlip);
+      const errorName = (error as Fields | null | undefined)?.["name"];
+      const isSlip = errorName === "TypeError" || errorName === "ReferenceError";
+      throw new Fault("threw", `${name || "the answer"} threw ${formatError(error)}`, where, isSlip);
     }
   };
   /** @throws Fault with the index of the first mutated argument */

@@ -9,7 +9,7 @@ import { frozenCopy } from "../../../base/data/data";
 import type { Data } from "../../../base/data/data";
 import type { AnyProtocol, NodeId, Out } from "../../../base/protocol";
 import { Recorder } from "../../../base/step";
-import { Misstep } from "../../../base/step/types";
+import { Misstep, StateTooLong } from "../../../base/step/types";
 import type { Diagnostics } from "../../../base/step/types";
 import { AnswerError } from "./answer";
 import type { Answer } from "./answer";
@@ -241,7 +241,10 @@ class NodeClient {
       if (listener !== undefined) listener(this.recordStep(history, line, reply));
       if (reply.hasReadClock === true) this.clockOf(out);
       if (reply.remarks !== undefined) applyRemarks(reply.remarks, out as Diagnostics);
-      if (reply.fault !== undefined) throw new Misstep(String(reply.fault).slice(0, 1000));
+      if (reply.fault !== undefined) {
+        const reason = String(reply.fault).slice(0, 1000);
+        throw reply.isGrowth === true ? new StateTooLong(reason) : new Misstep(reason);
+      }
       // The guest computes this patch from its `sentState`, which equals `history.state`.
       const state = detail === 0 ? null : applyPatch(history.state ?? null, reply.state, "state");
       const rejected = applyEffects(replyText, out, detail, this.peers);

@@ -8,6 +8,7 @@ import { createRandom, simulate } from "../../../sim";
 import type { Adversary, Fault, LiveRun, Run, SimulateOptions } from "../../../sim";
 import { orderedByDefault } from "../../../sim/validate";
 import type { HandlerError } from "../../../base/step";
+import { StateTooLong } from "../../../base/step/types";
 import { briefMessage } from "../../../base/trace/format-value";
 import type { LabEvidence } from "../evidence";
 import type {
@@ -343,9 +344,6 @@ function findProblem(
 const slipPattern =
   /^Cannot (?:read|set|destructure) |^can't (?:access|find) |is not (?:a function|iterable|defined)|is not an object \(/i;
 
-/** Matches `tooLongError` of lib/course/grading/realm/guest-nodes.ts, of which only the text leaves the answer's realm. */
-const growthPattern = /^failed: state has more than \d+ characters/;
-
 /**
  * Converts a handler's error into a finding. If a service or client refuses a server's message, the message is
  * blamed.
@@ -357,7 +355,7 @@ export function errorFinding({ node, input, message, reason, cause }: HandlerErr
       kind: "error",
       rule: errorRule,
       sentence: firstLine,
-      ...(growthPattern.test(reason) && { isGrowth: true }),
+      ...(cause instanceof StateTooLong && { isGrowth: true }),
     };
   if (input.kind !== "message" || !config.servers.includes(input.from))
     return { kind: "error", rule: labErrorRule, sentence: `the lab's own node ${node} failed: ${firstLine}` };

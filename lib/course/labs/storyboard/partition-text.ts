@@ -66,12 +66,11 @@ function formatLinks(links: Links, nodes: readonly NodeId[]): string {
   return parts.join(" and ");
 }
 
-/** Adds the cut links to the `when` text of each frame at which they differ from the previous frame's. */
+/** Adds `links` to each frame at which the cut links differ from the previous frame's. */
 export function withCuts(frames: readonly StoryFrame[], cutsAt: CutsAt, previousText = ""): readonly StoryFrame[] {
   const texts = frames.map(cutsAt);
   return frames.map((frame, index) => {
     if (texts[index] === (texts[index - 1] ?? previousText)) return frame;
-    const text = texts[index] === "" ? "links healed" : `links cut: ${texts[index]}`;
-    return { ...frame, when: frame.when === undefined ? text : `${frame.when}, ${text}` };
+    return { ...frame, links: texts[index] === "" ? "links healed" : `links cut: ${texts[index]}` };
   });
 }

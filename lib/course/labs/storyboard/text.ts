@@ -100,16 +100,14 @@ function abridged(storyboard: Storyboard): Storyboard | undefined {
       ending: { ...ending, repeats: ending.repeats.map((frame) => ({ ...frame, ...shortenFrame(frame) })) },
     };
   if (frames.length <= 2) return undefined;
-  // The next frame takes over what this one says about waits and links. `withCuts` (partition-text.ts) ends `when`
-  // with "links cut: A ↔ B" or "links healed" only where that changes, so it must not be lost with the frame.
+  // A frame has `waits` and `links` only where they change, so the next frame takes them over.
   const index = frames.indexOf(leastFirst[0]!);
   const dropped = frames[index]!;
   const next = frames[index + 1];
-  const links = next?.when?.includes("links ") ? undefined : /links .*/.exec(dropped.when ?? "")?.[0];
   const heir = next && {
+    ...(dropped.links !== undefined && { links: dropped.links }),
     ...next,
     waits: [...(dropped.waits ?? []), ...(next.waits ?? [])],
-    ...(links && { when: next.when === undefined ? links : `${next.when}, ${links}` }),
   };
   return { ...storyboard, frames: frames.toSpliced(index, 2, ...(heir ? [heir] : [])) };
 }
@@ -179,8 +177,13 @@ const boxText = (box: StoryBox | null): string =>
  * Formats one step and its actions. In an abridged frame (`isShort`), the actions follow on the title's line.
  * @param prefix what precedes the frame's first line number
  */
-function frameLines({ step, title, message, when, actions, times, isShort }: StoryFrame, prefix: string): string[] {
-  const details = [...(times === undefined ? [] : [`${times} times`]), ...(when === undefined ? [] : [when])];
+function frameLines(
+  { step, title, message, when, links, actions, times, isShort }: StoryFrame,
+  prefix: string,
+): string[] {
+  const details = [times === undefined ? undefined : `${times} times`, when, links].filter(
+    (text) => text !== undefined,
+  );
   const head = `${title}${details.length === 0 ? "" : ` (${details.join(", ")})`}${message === undefined ? "" : `: ${message}`}`;
   const firstWithLine = actions.find(({ line }) => line !== undefined);
   const parts = actions.map(

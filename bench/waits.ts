@@ -1,5 +1,5 @@
 /**
- * `DISTLAB_BASELINE=<a built copy of the course> npm run bench -- waits [--sample=10] [--seed=1] [--only=saves|commands]
+ * `DISTLAB_BASELINE=<a built copy of the course> npm run bench -- waits [--sample=10] [--seed=1] [--only=saves|site|commands]
  * [--cpu]`: how long a learner waits for a verdict or a hint, here and in the baseline by turns. It fails if the two
  * give an answer different scores.
  */
@@ -12,8 +12,8 @@ import { readMutants } from "../app/course/mutants/read";
 import { baselineCourse } from "./labs/check-seconds";
 import { row } from "./rows";
 import type { BenchmarkRow } from "./rows";
-import { Learner, unit } from "./waits/processes";
-import { pageRoute, watchRoute } from "./waits/routes";
+import { countsProcessorTime, Learner, unit } from "./waits/processes";
+import { pageRoute, siteRoute, watchRoute, type Wait } from "./waits/routes";
 
 /** This runs from app/dist/bench/. */
 const root = fileURLToPath(new URL("../../..", import.meta.url));
@@ -71,6 +71,19 @@ function expectSameVerdict(what: string, own: string | undefined, baseline: stri
   process.exitCode = 1;
 }
 
+interface NamedWait extends Wait {
+  readonly what: string;
+}
+
+function aimRows(route: string, waits: readonly NamedWait[]): BenchmarkRow[] {
+  const slowest = waits.toSorted((one, other) => other.seconds - one.seconds)[0]!;
+  const quick = waits.filter(({ seconds }) => seconds <= 1);
+  return [
+    row(`${route}: first verdicts within 1 ${unit}`, quick.length, "answers", waits.length),
+    row(`${route}: the slowest (${slowest.what})`, slowest.seconds, unit, 1),
+  ];
+}
+
 /**
  * Every answer goes through both routes of this copy. Waiting for all runs takes most of the time, so each exercise is
  * compared with the baseline in one of the two routes, by turns.
@@ -93,7 +106,7 @@ async function savingRows(samples: readonly Sample[]): Promise<BenchmarkRow[]> {
       new Learner(baselineCourse()),
       compared.map(({ id }) => id),
     );
-    const waits: { readonly what: string; readonly seconds: number }[] = [];
+    const waits: NamedWait[] = [];
     for (const sample of samples) {
       for (const [kind, answer] of Object.entries(sample.answers)) {
         const what = `${sample.id}, ${kind}`;
@@ -106,18 +119,32 @@ async function savingRows(samples: readonly Sample[]): Promise<BenchmarkRow[]> {
       }
     }
     await Promise.all([own.stop(), baseline.stop()]);
-    const slowest = waits.toSorted((one, other) => other.seconds - one.seconds)[0]!;
-    rows.push(
-      row(
-        `${name}: first verdicts within 1 ${unit}`,
-        waits.filter(({ seconds }) => seconds <= 1).length,
-        "answers",
-        waits.length,
-      ),
-      row(`${name}: the slowest (${slowest.what})`, slowest.seconds, unit, 1),
-    );
+    rows.push(...aimRows(name, waits));
   }
   return [...times.means(), ...rows];
+}
+
+/** Each copy writes a site with the samples' chapters. */
+async function siteRows(samples: readonly Sample[]): Promise<BenchmarkRow[]> {
+  // The browser's processes are no children of a command, so `--cpu` has no rows for a site.
+  if (countsProcessorTime) return [];
+  const ids = samples.map(({ id }) => id);
+  const repairIds = samples.filter(({ group }) => group === "repair").map(({ id }) => id);
+  const open = async (course: string) => ({
+    route: await siteRoute(new Learner(course), ids, repairIds),
+    waits: [] as NamedWait[],
+  });
+  const [own, baseline] = await Promise.all([open(root), open(baselineCourse())]);
+  const times = new Times();
+  for (const { id, group, answers } of samples) {
+    for (const [kind, answer] of Object.entries(answers)) {
+      for (const { route, waits } of [own, baseline])
+        waits.push({ what: `${id}, ${kind}`, ...(await route.save(id, answer, false)) });
+      times.add(`site: ${group}, ${kind}`, own.waits.at(-1)!.seconds, baseline.waits.at(-1)!.seconds);
+    }
+  }
+  await Promise.all([own.route.stop(), baseline.route.stop()]);
+  return [...times.means(), ...aimRows("site", own.waits), ...aimRows("the baseline's site", baseline.waits)];
 }
 
 /** A group of chapter 27 that forwards `get` to the shard's owner, which at times is the group itself. */
@@ -163,8 +190,8 @@ async function commandRows(samples: readonly Sample[]): Promise<BenchmarkRow[]> 
 
 export async function run(): Promise<BenchmarkRow[]> {
   const samples = chooseSamples();
-  return [
-    ...(flags.only === "commands" ? [] : await savingRows(samples)),
-    ...(flags.only === "saves" ? [] : await commandRows(samples)),
-  ];
+  const rows: BenchmarkRow[] = [];
+  for (const [name, measure] of Object.entries({ saves: savingRows, site: siteRows, commands: commandRows }))
+    if ((flags.only ?? name) === name) rows.push(...(await measure(samples)));
+  return rows;
 }

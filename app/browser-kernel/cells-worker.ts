@@ -4,7 +4,7 @@ import { callCommHandler } from "../kernel/protocol/comm-requests";
 import { CellHost } from "./cell-host";
 import { evaluate } from "./evaluate";
 import { installNodeGlobals } from "./globals";
-import { addExercises, judge, writeAnswer } from "./grade";
+import { addExercises, judge, prepareJudge, writeAnswer } from "./grade";
 import { addLibraryPart, loadLibrary, registerLibrary } from "./library";
 import type { LibraryRequest, FromCellsWorker, PartMessage, PublishedExercises, ToCellsWorker } from "./messages";
 import { registerNodeModules } from "./node/builtins";
@@ -65,6 +65,8 @@ onPageMessage((data) => {
       return postToPage(handleLibraryRequest(message));
     case "file":
       return writeAnswer(message.path, message.content);
+    case "prepare judge":
+      return void prepareJudge(message.checks);
     case "judge":
       // Runs an exercise's checks on a compiled answer.
       return judge(message.task);

@@ -1,7 +1,10 @@
-/** The two ways in which a learner saves an answer and waits for its verdict: `check --watch`, and the page's server. */
+/** How a learner saves an answer and waits for its verdict: with `check --watch`, the page's server, or a static site. */
+import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { LabResult } from "../../lib/course/grading/result";
 import type { ExerciseFile, ExerciseResult, RunningCheck } from "../../app/course/api-types";
+import { serveFolder } from "../../test/browser/support/static-server";
+import { launchChromium } from "../page/chromium";
 import type { Learner } from "./processes";
 
 export interface Wait {
@@ -75,5 +78,68 @@ export async function pageRoute(learner: Learner): Promise<Route> {
       };
     },
     stop: () => command.stop(),
+  };
+}
+
+/** Runs in the page: the seconds from the next Ctrl+Enter until a verdict is announced to screen readers. */
+const watchVerdict = `void (globalThis.waited = new Promise((resolve) => {
+  const region = document.querySelector('.unseen[role="alert"]');
+  region.textContent = "";
+  let pressedMs;
+  addEventListener("keydown", (event) => (pressedMs ??= event.timeStamp), { capture: true, once: true });
+  new MutationObserver(() => region.textContent && resolve((performance.now() - pressedMs) / 1000))
+    .observe(region, { childList: true });
+}))`;
+
+/** How long a reader looks at the edited answer before checking it. */
+const thinkingMs = 1500;
+
+/** It ends each check after its first verdict. */
+export async function siteRoute(
+  learner: Learner,
+  ids: readonly string[],
+  repairIds: readonly string[],
+): Promise<Route> {
+  const folder = join(learner.home, "site");
+  await learner.start("site", "--out", folder, ...new Set(ids.map((id) => id.split("/")[0]!))).ended;
+  const server = await serveFolder(folder, "/course/");
+  const browser = await launchChromium();
+  // Without a service worker, the page does not download its offline copy in the background.
+  const page = await browser.newPage({ viewport: { width: 1280, height: 900 }, serviceWorkers: "block" });
+  const stopButton = page.getByRole("button", { name: /^Stop/ }).last();
+  let openId: string | undefined;
+  async function openEditor(id: string): Promise<void> {
+    const [chapter, name] = id.split("/");
+    const hasWorkbench = repairIds.includes(id);
+    await page.goto("about:blank");
+    await page.goto(`${server.address}${chapter}.html${hasWorkbench ? `#workbench-${name}` : ""}`);
+    await page.locator("html[data-live]").waitFor({ state: "attached" });
+    if (!hasWorkbench) await page.locator(`[data-exercise="${id}"]`).last().scrollIntoViewIfNeeded();
+    await editorOf(id).click();
+    // A reader needs longer for the first answer than the compiler needs to load.
+    await page.keyboard.insertText(" ");
+    await sleep(2 * thinkingMs);
+    openId = id;
+  }
+  const editorOf = (id: string) => page.getByRole("textbox", { name: `File exercises/${id}.ts` }).last();
+  return {
+    async save(id, text) {
+      if (id !== openId) await openEditor(id);
+      await editorOf(id).focus();
+      await page.keyboard.press("ControlOrMeta+a");
+      await page.keyboard.press("Delete");
+      await page.keyboard.insertText(text);
+      await sleep(thinkingMs);
+      await page.evaluate(watchVerdict);
+      await page.keyboard.press("ControlOrMeta+Enter");
+      const seconds = await page.evaluate<number>("waited");
+      // The remaining runs would slow down the next wait.
+      if (await stopButton.isVisible()) await stopButton.dispatchEvent("click", {}, { timeout: 500 }).catch(() => {});
+      return { seconds };
+    },
+    async stop() {
+      await browser.close();
+      await server.close();
+    },
   };
 }

@@ -171,7 +171,7 @@ export class TabKernel implements ChapterKernel {
       return;
     }
     if (message.kind === "request") return void this.#serveRequest(message);
-    if (message.kind === "judge report") return;
+    if (message.kind === "judging" || message.kind === "judge report") return;
     if (message.kind === "limit") return this.#setTimeLimit(message.limitMs);
     const run = [...this.#runs.values(), this.#currentRun].find((candidate) => candidate?.id === message.run);
     if (message.kind === "ended") run?.end(message.ok ? "ok" : "error");

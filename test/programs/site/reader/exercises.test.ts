@@ -4,7 +4,8 @@ import { failing, labResultOf, passing } from "../../../grading/answers/results"
 import { newReader, publish } from "./browser";
 
 const checkInTab = vi.hoisted(() => vi.fn<(...args: unknown[]) => Promise<object>>());
-vi.mock("../../../../app/page/client/grader", () => ({ checkInTab }));
+const prepareCheck = vi.hoisted(() => vi.fn<(files: unknown, id: string) => Promise<void>>());
+vi.mock("../../../../app/page/client/grader", () => ({ checkInTab, prepareCheck }));
 
 const id = "24-lab/store";
 const path = `exercises/${id}.ts`;
@@ -66,4 +67,16 @@ test("only the latest edited text is type-checked, and only once the compiler ha
   vi.spyOn(chapterCompiler, "isStarted", "get").mockReturnValue(true);
   expect(await Promise.all(["stub", "a", "ab"].map((text) => typeErrors(id, text)))).toEqual([[], [], ["an error"]]);
   expect(find.mock.calls).toEqual([[{ path: `/course/${path}`, content: "ab" }]]);
+});
+
+test("a judge is started ahead for a reader who edits an answer, and not for one who only runs cells", async () => {
+  const { typeErrors } = await newReader();
+  const { chapterCompiler } = await import("../../../../app/page/client/site/compiler");
+  vi.spyOn(chapterCompiler, "findTypeErrors").mockResolvedValue([]);
+  vi.spyOn(chapterCompiler, "isStarted", "get").mockReturnValue(true);
+  prepareCheck.mockClear();
+  await typeErrors(id, "stub");
+  expect(prepareCheck).not.toHaveBeenCalled();
+  await typeErrors(id, "mine");
+  expect(prepareCheck.mock.calls).toEqual([[expect.anything(), id]]);
 });

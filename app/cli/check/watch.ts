@@ -27,6 +27,8 @@ export async function watchAnswers(selection: Selection, flags: Flags, context: 
     const result = await checkWithProgress(id, flags, context, signal, (first) => {
       if (context.out.isTerminal && ids.length === 1) context.out.write(clearScreen);
       context.out.line(formatFirstResult(first, flags, context));
+      // A save during the remaining runs ends their judges, so the next check needs another one.
+      grading.warmUp(context.root);
     });
     if (!signal.aborted) print(result);
     grading.warmUp(context.root);

@@ -13,7 +13,6 @@ import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { MessageChannel, Worker, isMainThread, workerData } from "node:worker_threads";
 import type { Transferable } from "node:worker_threads";
-import { enableCompileCache } from "../../lib/course/grading/compile-cache";
 import { CompilerClient } from "./compiler/compiler-client";
 import { compilerThreadPath } from "./compiler/compiler-inputs";
 import { renewBuild, staleBuildWarning } from "./fresh-build";
@@ -96,7 +95,6 @@ async function runKernel(
   { connectionFile, root, parentPipe, warmUp, notebook }: LauncherOptions,
   warning?: string,
 ): Promise<void> {
-  enableCompileCache(courseRoot());
   // Validates the output limit before the socket thread starts to answer.
   const { readOutputLimit } = await import("./runtime/print-buffer");
   const maxPrintedBytes = readOutputLimit(process.env);

@@ -7,7 +7,6 @@ import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, relative, resolve } from "node:path";
 import type TypeScript from "typescript";
-import { preload } from "../../../lib/course/grading/compile-cache";
 import { findUnrunGenerators } from "../../../lib/course/grading/compiler/unrun-generators";
 import { findLostVerdicts } from "../../kernel/compiler/lost-verdicts";
 import { findUntypedClaim, isMisspeltField } from "../../kernel/compiler/misspelt-fields";
@@ -87,7 +86,6 @@ const isJavaScript = (path: string): boolean => /\.[cm]?js$/.test(path);
 function typeErrorsOf(file: string, { cwd, root }: Context): FileTypeErrors {
   const path = resolve(cwd, file);
   if (!/\.[cm]?[jt]s$/.test(path) || !existsSync(path)) return noErrors;
-  const saveCache = preload(root, "typescript", "typescript-for-files");
   // `import()` would scan the compiler's 9 MB twice more, for its module format and for its exports.
   const ts = createRequire(import.meta.url)("typescript") as Compiler;
   const project = projectOf(ts, path);
@@ -143,7 +141,6 @@ function typeErrorsOf(file: string, { cwd, root }: Context): FileTypeErrors {
     ];
     return findings.map(({ from, message }) => errorAt(source, from, message));
   });
-  saveCache();
   return {
     hiding: [...misspelt.map(errorOf), ...slips],
     others: errors.filter((error) => isInTypeScript(error) && !misspelt.includes(error)).map(errorOf),

@@ -2,8 +2,6 @@
  * The kernel's thread for the compiler. It answers the calls of compiler-client.ts, and loads the compiler when needed.
  */
 import { workerData } from "node:worker_threads";
-import { preload } from "../../../lib/course/grading/compile-cache";
-import { courseRoot } from "../../course/paths";
 import type { CellDraft } from "../protocol/comm-requests";
 import type { Compilation } from "./cell-cache";
 import type { PrepareOptions } from "./compiled-cell";
@@ -24,19 +22,13 @@ const flags = new Int32Array(shared);
 process.cwd = () => cwd;
 
 let instance: Compiler | undefined;
-let saveCompileCache: (() => void) | undefined;
-
-function compiler(): Compiler {
-  saveCompileCache ??= preload(courseRoot(), "typescript", "typescript-for-cells");
-  return (instance ??= new Compiler(root, nodeCompilerDependencies()));
-}
+const compiler = (): Compiler => (instance ??= new Compiler(root, nodeCompilerDependencies()));
 
 /** The operations that the main thread calls by name. `declarations` is the .d.ts text of the earlier cells. */
 const methods = {
   /** Compiles a cell, and says whether the result may be cached on disk. */
   prepare(code: string, declarations: string, options: PrepareOptions): Compilation {
     const cell = compiler().prepare(code, declarations, options);
-    saveCompileCache?.();
     return { cell, isCacheable: isCacheable(compiler().tslab.typescript, code, declarations, cell) };
   },
   /** Returns the compiler's errors for a cell that is being edited. */

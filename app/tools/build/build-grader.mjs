@@ -32,20 +32,6 @@ exports.serveTasks = () => require("./course/grading/processes/worker.js");
 require("./course/grading/modules.js").setLibrary(exports.library);
 `;
 
-/** What programs load. Its cache is written once every module has run. */
-const cachingEntry = `
-const { join } = require("node:path");
-const { preload } = require("../course/grading/compile-cache.js");
-const saveCache = preload(join(__dirname, "../../.."), join(__dirname, "modules.cjs"), "library");
-const modules = require("./modules.cjs");
-const thenSave = (load) => () => {
-  const result = load();
-  saveCache();
-  return result;
-};
-module.exports = { ...modules, library: thenSave(modules.library), serveTasks: thenSave(modules.serveTasks) };
-`;
-
 export async function bundleLibrary() {
   // The compiled files are bundled, and not the sources, so that each keeps its own scope and no class is renamed.
   const { outputFiles } = await build({
@@ -57,16 +43,13 @@ export async function bundleLibrary() {
     format: "cjs",
     target: "node26",
     packages: "external",
-    // `preload` cannot run `import()`.
-    supported: { "dynamic-import": false },
     tsconfigRaw: {},
     banner: { js: 'const fromDist = (path) => require("node:path").join(__dirname, "..", path);' },
     plugins: [ownPaths],
     legalComments: "none",
     logLevel: "warning",
   });
-  const modules = replaceFile(join(dist, "bundled/modules.cjs"), outputFiles[0].contents);
-  return { outputs: [modules, replaceFile(join(dist, "bundled/library.cjs"), cachingEntry)] };
+  return { outputs: [replaceFile(join(dist, "bundled/library.cjs"), outputFiles[0].contents)] };
 }
 
 /**

@@ -1,6 +1,6 @@
 /** The entry point of the compiler thread (thread.ts). It handles requests one at a time. */
 import { parentPort, workerData } from "node:worker_threads";
-import { preload } from "../compile-cache";
+import { enableCompileCache, saveCompileCache } from "../compile-cache";
 import { bundleAnswer, compilerOf } from "./bundle";
 import type { CompilerQuestion } from "./thread";
 import { findAnswerFaults } from "./type-service";
@@ -12,7 +12,6 @@ async function handleRequest(question: CompilerQuestion): Promise<unknown> {
 
 if (parentPort !== null) {
   const port = parentPort;
-  const saveCache = preload(workerData as string, "typescript", "typescript-for-answers");
   let queue: Promise<void> = Promise.resolve();
   port.on("message", ({ id, question }: { readonly id: number; readonly question: CompilerQuestion }) => {
     queue = queue
@@ -21,7 +20,9 @@ if (parentPort !== null) {
         (answer) => port.postMessage({ id, answer }),
         () => port.postMessage({ id }),
       )
-      .then(() => (question.kind === "types" ? saveCache() : undefined));
+      // After a type check, the cache also gets the functions that it has run.
+      .then(() => (question.kind === "types" ? saveCompileCache() : undefined));
   });
+  enableCompileCache(workerData as string);
   compilerOf(workerData as string);
 }

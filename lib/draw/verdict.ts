@@ -75,10 +75,14 @@ export interface PlayableRun {
 }
 
 /**
- * Drops the fields of a violation that repeat its text, before `playableRuns` hashes the events into a name. Stored
+ * Drops the fields of an event that repeat its text, before `playableRuns` hashes the events into a name. Stored
  * tables have such names, which must not depend on these fields.
  */
 function withoutDetails(event: TraceEvent): TraceEvent {
+  if (event.kind === "condition") {
+    const { jumpMs: _jumpMs, losesDisk: _losesDisk, ...rest } = event;
+    return rest;
+  }
   if (event.kind !== "violation") return event;
   const { property: _property, reason: _reason, isGoal: _isGoal, ...rest } = event;
   return rest;

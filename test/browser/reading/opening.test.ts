@@ -109,7 +109,7 @@ async function holdScript(page: Page): Promise<() => void> {
   return goOn;
 }
 
-test("what is clicked, selected and scrolled before the script is there stays so", async () => {
+test("what is clicked, selected and scrolled before the script is there stays so", { tags: "sample" }, async () => {
   const context = await newContext(browser, server);
   const page = await context.newPage();
   const goOn = await holdScript(page);

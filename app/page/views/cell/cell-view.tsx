@@ -1,6 +1,7 @@
 /** Renders one cell, as prerendered HTML or as a live component. */
 import type { JSX } from "preact";
 import { useMemo, useRef, useState } from "preact/hooks";
+import type { Cell } from "../../../notebook/notebook";
 import { EagerRenderContext } from "../../output/use-near-viewport";
 import { isPrerendering } from "../../state/navigation/address";
 import type { OpenChapter } from "../../state/chapter/chapter";
@@ -17,6 +18,14 @@ interface Properties {
   readonly position: number;
 }
 
+/** The first run stores an origin in every cell's `metadata`. Replacing them all would clear the reader's selection. */
+const looksLike = (cell: Cell, other: Cell | undefined): boolean =>
+  cell.kind === other?.kind &&
+  cell.source === other.source &&
+  cell.outputs === other.outputs &&
+  cell.executionCount === other.executionCount &&
+  cell.metadata["distlab"] === other.metadata["distlab"];
+
 /**
  * Subscribes to one cell only, so that typing re-renders just that cell. The list of cells is re-rendered only when
  * cells are added, removed, moved or change their kind.
@@ -28,7 +37,7 @@ export function CellView({ chapter, id, position }: Properties): JSX.Element | n
   const [, setHydrated] = useState(false);
   const wasPrerendered = useRef(isPrerendering || staticCellIds.has(id));
   if (cell === undefined) return null;
-  if (hasFocusRequest || cell !== initialCell.current) staticCellIds.delete(id);
+  if (hasFocusRequest || !looksLike(cell, initialCell.current)) staticCellIds.delete(id);
   if (staticCellIds.has(id)) return <StaticCell id={id} onHydrate={() => setHydrated(true)} />;
   return (
     <EagerRenderContext.Provider value={wasPrerendered.current}>

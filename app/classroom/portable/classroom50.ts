@@ -4,7 +4,7 @@
  * Source: Classroom 50, "Advanced Autograding" and runner.py.
  */
 import { brotliCompressSync, constants } from "node:zlib";
-import { transformSync } from "esbuild";
+import { transform } from "esbuild";
 import type { ZipInputFile } from "../zip";
 import { zipOf } from "../zip";
 import { graderFiles } from "./grader-files";
@@ -22,11 +22,11 @@ export const usualMinutes = (exercises: readonly { readonly stages?: unknown }[]
  * Minifies built code. The judge is bundled from the library's sources, which lose only comments, types and spaces.
  * Our own code keeps its names, for stack traces.
  */
-function minifyFile(file: ZipInputFile): ZipInputFile {
+async function minifyFile(file: ZipInputFile): Promise<ZipInputFile> {
   if (/^course\/lib\/.*\.ts$/.test(file.name))
     return {
       ...file,
-      bytes: transformSync(file.bytes, { loader: "ts", charset: "utf8", minifyWhitespace: true }).code,
+      bytes: (await transform(file.bytes, { loader: "ts", charset: "utf8", minifyWhitespace: true })).code,
     };
   const isCompiler = file.name.endsWith("/lib/typescript.js");
   if (!isCompiler && !/^course\/(?:app|lib)\/dist\/.*\.c?js$/.test(file.name)) return file;
@@ -34,7 +34,7 @@ function minifyFile(file: ZipInputFile): ZipInputFile {
   const options = isCompiler ? { minify: true } : { minifyWhitespace: true };
   return {
     ...file,
-    bytes: transformSync(file.bytes, { ...options, target: "node26", legalComments: "inline" }).code,
+    bytes: (await transform(file.bytes, { ...options, target: "node26", legalComments: "inline" })).code,
   };
 }
 
@@ -71,8 +71,12 @@ function withPackedCode(files: readonly ZipInputFile[]): readonly ZipInputFile[]
 }
 
 /** @param ids the exercises to grade @param stage the last stage to grade, for exercises with stages */
-export function classroom50Files(root: string, ids: readonly string[], stage?: number): readonly ZipInputFile[] {
-  const grader = zipOf(withPackedCode(graderFiles(root).map(minifyFile)));
+export async function classroom50Files(
+  root: string,
+  ids: readonly string[],
+  stage?: number,
+): Promise<readonly ZipInputFile[]> {
+  const grader = zipOf(withPackedCode(await Promise.all(graderFiles(root).map(minifyFile))));
   if (grader.length > maxBytes) {
     throw new Error(`the grader has ${grader.length} bytes; Classroom 50 allows ${maxBytes}`);
   }

@@ -51,7 +51,7 @@ async function writeAutograder(args: readonly string[], flags: Flags, context: C
     );
   const folder = resolve(context.cwd, out);
   try {
-    const files = classroom50Files(context.root, ids, stage);
+    const files = await classroom50Files(context.root, ids, stage);
     await mkdir(folder, { recursive: true });
     const archives = files.filter(isArchive);
     const scripts = files.filter((file) => !isArchive(file));

@@ -115,8 +115,9 @@ describe("an exported grader", () => {
     },
   );
 
-  test.each([JSON.stringify(ids), '"--stage", "2"'])("for Classroom 50 runs with %s", (option) => {
-    expect(classroom50Files("", ids, 2).find(({ name }) => name === "autograder.py")?.bytes).toContain(option);
+  test.each([JSON.stringify(ids), '"--stage", "2"'])("for Classroom 50 runs with %s", async (option) => {
+    const files = await classroom50Files("", ids, 2);
+    expect(files.find(({ name }) => name === "autograder.py")?.bytes).toContain(option);
   });
 
   test.each([

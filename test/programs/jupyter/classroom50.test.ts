@@ -9,14 +9,14 @@ import { classroom50Files } from "../../../app/classroom/portable/classroom50";
 import { schemaFaults } from "../../grading/class/formats/schemas";
 import { half, id, root } from "../../grading/class/submissions/class";
 
-test("a repository gets its score and its feedback", () => {
+test("a repository gets its score and its feedback", async () => {
   const folder = mkdtempSync(join(tmpdir(), "distlab-classroom50-"));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   const write = (path: string, bytes: string | Uint8Array): void => {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), bytes);
   };
-  const files = classroom50Files(root, [id]);
+  const files = await classroom50Files(root, [id]);
   // The service allows 10 MB. The rest is room for a teacher's own exercises.
   expect(files.find(({ name }) => name === "grader.zip")!.bytes.length).toBeLessThan(9_500_000);
   for (const { name, bytes } of files) write(`bundle/${name}`, bytes);

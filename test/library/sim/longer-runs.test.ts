@@ -207,7 +207,7 @@ test.each<[string, SimulateOptions]>([
   expect(checkSeeds({ seeds: [2, 3], run: () => options }).outcome).toBe("held");
 });
 
-describe("the cost", () => {
+describe("the cost", { tags: "long" }, () => {
   test("of a heartbeat of 50 ms with a lease of 30 s is at most three times that of 10 s runs", () => {
     const eventsOf = (limit: { untilMs?: number }): number =>
       checkSeeds({ seeds: 300, run: () => ({ ...writer(50, 30_000, true), ...limit }) }).events;

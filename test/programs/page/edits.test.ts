@@ -80,23 +80,30 @@ function lastCallOf({ source }: Cell): string | null {
   return call?.name === "CallExpression" ? source.slice(statement!.from, statement!.to) : null;
 }
 
-test.each(chapterFiles)("in %s, repeating a call marks no result, and assigning a variable does", (file) => {
-  const chapter = readNotebook(JSON.parse(readFileSync(new URL(file, folder), "utf8")));
-  const markedBy = (source: string, position: number): readonly string[] => [
-    ...findEdits({ ...chapter, cells: chapter.cells.toSpliced(position, 0, code("my-cell", source)) }, chapter).keys(),
-  ];
-  const calls = chapter.cells.flatMap((cell, index) => {
-    const call = cell.kind === "code" && !isFoldedCode(cell) ? lastCallOf(cell) : null;
-    return call === null ? [] : [{ call, marked: markedBy(call, index + 1) }];
-  });
-  expect(calls).not.toEqual([]);
-  expect(calls.filter(({ marked }) => marked.length > 0)).toEqual([]);
+test.each(chapterFiles)(
+  "in %s, repeating a call marks no result, and assigning a variable does",
+  { tags: "long" },
+  (file) => {
+    const chapter = readNotebook(JSON.parse(readFileSync(new URL(file, folder), "utf8")));
+    const markedBy = (source: string, position: number): readonly string[] => [
+      ...findEdits(
+        { ...chapter, cells: chapter.cells.toSpliced(position, 0, code("my-cell", source)) },
+        chapter,
+      ).keys(),
+    ];
+    const calls = chapter.cells.flatMap((cell, index) => {
+      const call = cell.kind === "code" && !isFoldedCode(cell) ? lastCallOf(cell) : null;
+      return call === null ? [] : [{ call, marked: markedBy(call, index + 1) }];
+    });
+    expect(calls).not.toEqual([]);
+    expect(calls.filter(({ marked }) => marked.length > 0)).toEqual([]);
 
-  const inputs = snapshots(codeCellsOf(chapter));
-  const variablesOf = ({ id }: Cell): readonly string[] =>
-    [...(inputs.get(id)?.inputs ?? [])].flatMap(([name, { importStatement }]) =>
-      importStatement === null && /^[a-z]\w*$/.test(name) ? name : [],
-    );
-  const user = chapter.cells.findLast((cell) => cell.outputs.length > 0 && variablesOf(cell).length > 0)!;
-  expect(markedBy(`${variablesOf(user)[0]} = other;`, chapter.cells.indexOf(user))).toContain(user.id);
-});
+    const inputs = snapshots(codeCellsOf(chapter));
+    const variablesOf = ({ id }: Cell): readonly string[] =>
+      [...(inputs.get(id)?.inputs ?? [])].flatMap(([name, { importStatement }]) =>
+        importStatement === null && /^[a-z]\w*$/.test(name) ? name : [],
+      );
+    const user = chapter.cells.findLast((cell) => cell.outputs.length > 0 && variablesOf(cell).length > 0)!;
+    expect(markedBy(`${variablesOf(user)[0]} = other;`, chapter.cells.indexOf(user))).toContain(user.id);
+  },
+);

@@ -29,7 +29,7 @@ test("a long history that is right keeps every guarantee", () => {
   for (const guarantee of sessionGuarantees) expect(checkSession(history, guarantee, patient).verdict).toBe(guarantee);
 });
 
-test("one stale read in a long history is shrunk to the operations that show it", () => {
+test("one stale read in a long history is shrunk to the operations that show it", { tags: "long" }, () => {
   // The client c0 wrote 0 and 10, and then reads 0.
   const stale = [...history, { client: "c0", operation: { kind: "read" }, result: 0, invoked: 1e6, returned: 1e6 + 1 }];
   for (const { verdict, wrong } of [

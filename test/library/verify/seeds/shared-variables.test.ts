@@ -139,7 +139,7 @@ function replayDoubts(seed: number, run: () => SimulateOptions): readonly string
   return doubts.map(({ text }) => text).filter((text) => text.includes("behaves differently"));
 }
 
-test("no kind of fault makes a replay differ", () => {
+test("no kind of fault makes a replay differ", { tags: "long" }, () => {
   for (let seed = 1; seed <= 200; seed++) expect(replayDoubts(seed, () => randomOptions(seed))).toEqual([]);
 });
 

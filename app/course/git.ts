@@ -107,6 +107,21 @@ export class Checkout {
     return Map.groupBy(parseEntries(log), ({ path }) => path);
   }
 
+  /** The contents of those of these blobs that the repository has. One git reads all, since starting it takes longer. */
+  async blobs(ids: readonly string[]): Promise<readonly Buffer[]> {
+    const input = ids.map((id) => `${id}\n`).join("");
+    const output = await this.with({ input }).runForBytes("cat-file", "--batch=%(objectsize)");
+    const blobs: Buffer[] = [];
+    for (let at = 0; at < output.length;) {
+      const start = output.indexOf("\n", at) + 1;
+      // For a blob that is not there, the line is its id and "missing".
+      const size = Number(output.toString("latin1", at, start));
+      if (!Number.isNaN(size)) blobs.push(output.subarray(start, start + size));
+      at = Number.isNaN(size) ? start : start + size + 1;
+    }
+    return blobs;
+  }
+
   /** The blob ids of a commit's files, by path. */
   async idsAt(commit: string): Promise<Map<string, string>> {
     const entries = (await this.run("ls-tree", "-r", "-z", commit)).matchAll(/(\w+)\t([^\0]+)/g);

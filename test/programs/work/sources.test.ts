@@ -4,6 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
+import { Checkout } from "../../../app/course/git";
 import { describeOlderMerges } from "../../../app/work/disk/update/older-updaters/broken-merges";
 import { commandLine } from "../cli/fakes";
 import { disableGitMaintenance } from "./git-maintenance";
@@ -52,6 +53,14 @@ test.each([
   commit("course", { news: "2" });
   await update();
   expect(read("news")).toBe("2");
+});
+
+test("several blobs are read at once, also an empty one and those after one that is missing", async () => {
+  commit("course", { empty: "", lines: "12\nä\n\n" });
+  const checkout = new Checkout(join(top, "course"));
+  const ids = await checkout.idsAt("HEAD");
+  const blobs = await checkout.blobs([ids.get("lines")!, "0".repeat(40), ids.get("empty")!, ids.get(answer)!]);
+  expect(blobs.map(String)).toEqual(["12\nä\n\n", "", "1\n2\n3\n"]);
 });
 
 function makePair(hasPushed: boolean): void {

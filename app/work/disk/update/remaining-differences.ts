@@ -117,9 +117,9 @@ async function kindOfChapter(
   if (edited.length === 0) return "own work";
   const ownCells = new Set(edited.filter((id) => mine.has(id)));
   let isOutdated = false;
-  for (const version of versions.slice(-maxChapterVersions)) {
-    const file = git.runForBytes("cat-file", "blob", version.id);
-    const earlier = await file.then(cellTextsOf).catch(() => null);
+  const ids = versions.slice(-maxChapterVersions).map(({ id }) => id);
+  for (const file of await git.blobs(ids).catch(() => [])) {
+    const earlier = await Promise.try(cellTextsOf, file).catch(() => null);
     if (earlier === null) continue;
     const outdatedCells = [...ownCells].filter((id) => mine.get(id) === earlier.get(id));
     for (const id of outdatedCells) ownCells.delete(id);

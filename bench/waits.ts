@@ -78,8 +78,10 @@ interface NamedWait extends Wait {
 function aimRows(route: string, waits: readonly NamedWait[]): BenchmarkRow[] {
   const slowest = waits.toSorted((one, other) => other.seconds - one.seconds)[0]!;
   const quick = waits.filter(({ seconds }) => seconds <= 1);
+  const told = waits.filter(({ seconds, failureSeconds = seconds }) => failureSeconds <= 1);
   return [
     row(`${route}: first verdicts within 1 ${unit}`, quick.length, "answers", waits.length),
+    ...(told.length > quick.length ? [row(`${route}: with "a run fails"`, told.length, "answers", waits.length)] : []),
     row(`${route}: the slowest (${slowest.what})`, slowest.seconds, unit, 1),
   ];
 }
@@ -111,7 +113,7 @@ async function savingRows(samples: readonly Sample[]): Promise<BenchmarkRow[]> {
       for (const [kind, answer] of Object.entries(sample.answers)) {
         const what = `${sample.id}, ${kind}`;
         const wait = await own.save(sample.id, answer, compared.includes(sample));
-        waits.push({ what, seconds: wait.seconds });
+        waits.push({ what, ...wait });
         if (!compared.includes(sample)) continue;
         const other = await baseline.save(sample.id, answer, true);
         times.add(`${name}: ${sample.group}, ${kind}`, wait.seconds, other.seconds);

@@ -10,6 +10,8 @@ import type { Learner } from "./processes";
 export interface Wait {
   /** From saving to the first verdict. */
   readonly seconds: number;
+  /** Until the progress said that a run fails, if it did so before the first verdict. */
+  readonly failureSeconds?: number | undefined;
   /** The score of all runs, with the complaint that is open. Missing unless `toTheEnd` was asked for. */
   readonly verdict?: string;
 }
@@ -67,13 +69,19 @@ export async function pageRoute(learner: Learner): Promise<Route> {
       await ask("PUT", id, { content, base: file.version });
       const checked = ask<ExerciseResult>("POST", `${id}/check`, {});
       const hasEnded = (): Promise<boolean> => Promise.race([checked.then(() => true), sleep(pollIntervalMs, false)]);
-      while (!(await hasEnded())) if ((await ask<RunningCheck>("GET", `${id}/check?first`)).first) break;
+      let failureSeconds: number | undefined;
+      while (!(await hasEnded())) {
+        const { first, progress } = await ask<RunningCheck>("GET", `${id}/check?first`);
+        if (first) break;
+        if (progress?.isShrinking) failureSeconds ??= command.seconds() - before;
+      }
       const seconds = command.seconds() - before;
       if (!toTheEnd) await ask("POST", `${id}/stop`, {});
       // The baseline's results have no `form`.
       const { checks, ladder } = (await checked) as LabResult;
       return {
         seconds,
+        failureSeconds,
         ...(toTheEnd && { verdict: `${checks.map(({ points }) => points).join(" + ")}, ${ladder?.current}` }),
       };
     },
@@ -110,11 +118,11 @@ export async function siteRoute(
   let openId: string | undefined;
   async function openEditor(id: string): Promise<void> {
     const [chapter, name] = id.split("/");
-    const hasWorkbench = repairIds.includes(id);
+    // The address of its check also unfolds a deeper exercise.
+    const anchor = repairIds.includes(id) ? `workbench-${name}` : `cell-check-${name}`;
     await page.goto("about:blank");
-    await page.goto(`${server.address}${chapter}.html${hasWorkbench ? `#workbench-${name}` : ""}`);
+    await page.goto(`${server.address}${chapter}.html#${anchor}`);
     await page.locator("html[data-live]").waitFor({ state: "attached" });
-    if (!hasWorkbench) await page.locator(`[data-exercise="${id}"]`).last().scrollIntoViewIfNeeded();
     await editorOf(id).click();
     // A reader needs longer for the first answer than the compiler needs to load.
     await page.keyboard.insertText(" ");

@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { grading } from "distlab";
 import { StatusLine } from "../../../lib/base/text/status-line";
+import { activityText } from "../../../lib/course/grading/stages";
 import { answerOrStubPath, answerPath } from "../../work/disk/answers";
 import { learnersCores, openLearnersWork, type DiskCheckOptions } from "../../work/disk/grader";
 import { seedOffset } from "../commands/exercise-arguments";
@@ -20,7 +21,8 @@ export async function checkWithProgress(
 ): Promise<grading.ExerciseResult> {
   const status = new StatusLine(context.error);
   let hasPrintedEarly = onFirstResult === undefined;
-  const onProgress = ({ share, check, early }: grading.CheckProgress): void => {
+  const onProgress = (progress: grading.CheckProgress): void => {
+    const { share, early } = progress;
     // `early` is the verdict on the learner's stage, which is checked first. For stage 2 it is not worth printing: only
     // stage 1 remains, so the whole report follows in a moment.
     if (!hasPrintedEarly && early?.passed === false && early.stage! > 2) {
@@ -30,7 +32,7 @@ export async function checkWithProgress(
       context.error.line(`Stage ${early.stage} was checked first. Checking the earlier stages…\n`);
     }
     const bar = "#".repeat(Math.floor(share * barWidth)).padEnd(barWidth);
-    status.show(`[${bar}] ${check}`);
+    status.show(`[${bar}] ${activityText(progress)}`);
   };
   const options: DiskCheckOptions = {
     seedOffset: seedOffset(flags.seedFrom),

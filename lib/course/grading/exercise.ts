@@ -72,8 +72,8 @@ export interface Setting {
   readonly isForPage?: boolean | undefined;
   /** The only seed to run, without `seedOffset`. The outcome then has the run, even if it passes. */
   readonly seed?: number | undefined;
-  /** Reports the check's progress; may be called any number of times. */
-  readonly onProgress?: (done: number, total: number) => void;
+  /** Reports the check's progress; may be called any number of times. `isShrinking` follows a run that failed. */
+  readonly onProgress?: (done: number, total: number, isShrinking?: true) => void;
   /** Whether an earlier check has failed. */
   readonly hasFailed?: boolean;
   /** For a lab's check: its first parts, which other cores have played. */

@@ -92,6 +92,8 @@ export interface CheckProgress {
   readonly check: string;
   /** The running check's stage, from 1. */
   readonly stage?: number;
+  /** One of the check's runs has failed, and is being shrunk. That can take seconds. */
+  readonly isShrinking?: true;
   /** The verdict on the stage that was checked ahead of earlier ones. It counts only if they pass. */
   readonly early?: CheckResult;
 }

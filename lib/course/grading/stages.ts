@@ -106,9 +106,13 @@ export const wasStopped = ({ problems }: ExerciseResult): boolean => problems.in
 export const isUnchecked = (check: CheckResult, problems: readonly string[] = []): boolean =>
   isStopped(check) || (!check.passed && (check.unchecked === true || problems.includes(check.message)));
 
+/** What the judge is doing, without the stage's number. */
+export const activityText = ({ check, isShrinking }: CheckProgress): string =>
+  isShrinking ? "✗ A run fails. Looking for the smallest one…" : check;
+
 /** The label of the progress bar. */
-export const progressText = ({ stage, check }: CheckProgress): string =>
-  stage === undefined ? check : `Stage ${stage}: ${check}`;
+export const progressText = (progress: CheckProgress): string =>
+  progress.stage === undefined ? activityText(progress) : `Stage ${progress.stage}: ${activityText(progress)}`;
 
 /** The result of each stage; empty for an exercise without stages. */
 export function stageResults(result: ExerciseResult): readonly StageResult[] {

@@ -156,13 +156,18 @@ function startProgress(
   index: number,
   count: number,
   options: RunOptions,
-): (done: number, total: number) => void {
+): NonNullable<Setting["onProgress"]> {
   let lastPercent = -1;
-  const report = (done: number, total: number): void => {
+  const report = (done: number, total: number, isShrinking?: true): void => {
     const percent = Math.floor((100 * (index + (total > 0 ? Math.min(1, done / total) : 0))) / count);
-    if (percent <= lastPercent) return;
+    if (percent <= lastPercent && !isShrinking) return;
     lastPercent = percent;
-    options.onProgress?.({ share: percent / 100, check: name, ...(stage === undefined ? {} : { stage }) });
+    options.onProgress?.({
+      share: percent / 100,
+      check: name,
+      ...(stage === undefined ? {} : { stage }),
+      ...(isShrinking && { isShrinking }),
+    });
   };
   report(0, 1);
   return report;

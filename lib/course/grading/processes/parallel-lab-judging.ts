@@ -107,7 +107,7 @@ class LabProgress {
     let shownCheck: string | undefined;
     return (progress) => {
       const reached = Math.floor((100 * (doneParts + progress.share * parts)) / this.totalParts);
-      if (reached <= this.percent && progress.check === shownCheck) return;
+      if (reached <= this.percent && progress.check === shownCheck && !progress.isShrinking) return;
       this.percent = Math.max(this.percent, reached);
       shownCheck = progress.check;
       this.report?.({ ...progress, share: this.percent / 100, ...(this.early && { early: this.early }) });

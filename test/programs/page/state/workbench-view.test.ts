@@ -486,6 +486,8 @@ test("a running check shows its progress and an early verdict, and can be stoppe
     all("progress")[0]!.getAttribute("value"),
     marks(),
   ]).toEqual(["Stage 1: counts\n[Hints]\n[Stop]\n[Checking … (off)]\nBroken rule: nothing is lost", "0.25", []]);
+  await settled(() => server.checks.at(-1)!.onProgress!({ share: 0.25, stage: 1, check: "counts", isShrinking: true }));
+  expect(read(".check-progress")).toBe("Stage 1: ✗ A run fails. Looking for the smallest one…");
   await report(lost);
   expect([tabs(), marks().length]).toEqual([
     ["Stage 1: Count, passed", "Stage 2: Crash, failed (open)", "Stage 3: Cost"],

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { commandLine } from "../../programs/cli/fakes";
 import { id, right, root as course, write } from "../class/submissions/class";
 
-test.each([16, 17])(
+test.each([16, 17, 18])(
   "format %i: a saved file keeps its score and its entry by hand, and an entry for work that has changed is questioned",
   async (format) => {
     const { root, type } = commandLine({ course });

@@ -1,9 +1,9 @@
 /** The short answers: they name real chapters, search finds them, and the page of all questions leaves none out. */
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
 import { buildSearchIndex } from "../../../app/course/search-index";
-import { CourseReader } from "../../../app/course/read-contents";
+import { CourseReader, type ChapterInfo } from "../../../app/course/read-contents";
 import { isNumberedChapter, isShortAnswer } from "../../../app/course/notebook-ids";
 import { minutesOf } from "../../../app/notebook/minutes";
 import { parseNotebook } from "../../../app/notebook/nbformat";
@@ -13,21 +13,28 @@ import { applyProgressChange } from "../../../app/work/progress";
 import { commandLine } from "../cli/fakes";
 
 const root = join(import.meta.dirname, "../../..");
-const notebooks = await new CourseReader({ course: root, learner: join(root, "app/dist/nobody") }).chapters();
-const ofCourse = notebooks.filter(({ own }) => !own);
-const chapters = ofCourse.filter(({ id }) => isNumberedChapter(id));
-const answers = ofCourse.filter(({ id }) => isShortAnswer(id));
+const ids = readdirSync(join(root, "notebooks")).flatMap((name) => /^(.+)\.ipynb$/.exec(name)?.[1] ?? []);
+let chapters: readonly ChapterInfo[];
+let answers: readonly ChapterInfo[];
 let entries: Awaited<ReturnType<typeof buildSearchIndex>>;
 beforeAll(async () => {
+  const notebooks = await new CourseReader({ course: root, learner: join(root, "app/dist/nobody") }).chapters();
+  const ofCourse = notebooks.filter(({ own }) => !own);
+  chapters = ofCourse.filter(({ id }) => isNumberedChapter(id));
+  answers = ofCourse.filter(({ id }) => isShortAnswer(id));
   entries = await buildSearchIndex(ofCourse, join(root, "lib/dist"));
 });
 
-test.each(answers)("$id builds on chapters, and is the first result for each of its questions", (answer) => {
-  expect(chapters.map(({ id }) => id)).toEqual(expect.arrayContaining([...answer.prerequisites]));
-  const asked = answer.searchEntries.filter(({ kind }) => kind === "question").map(({ name }) => name);
-  expect(asked[0]).toBe(answer.title);
-  expect(asked.filter((question) => search(entries, question).entries[0]?.chapter !== answer.id)).toEqual([]);
-});
+test.each(ids.filter(isShortAnswer))(
+  "%s builds on chapters, and is the first result for each of its questions",
+  (notebook) => {
+    const answer = answers.find(({ id }) => id === notebook)!;
+    expect(chapters.map(({ id }) => id)).toEqual(expect.arrayContaining([...answer.prerequisites]));
+    const asked = answer.searchEntries.filter(({ kind }) => kind === "question").map(({ name }) => name);
+    expect(asked[0]).toBe(answer.title);
+    expect(asked.filter((question) => search(entries, question).entries[0]?.chapter !== answer.id)).toEqual([]);
+  },
+);
 
 const modernDesigns = [
   ["Temporal", "q-durable-execution"],
@@ -68,9 +75,10 @@ test("the page of all questions has each short answer once, and each chapter wit
   }
 });
 
-test.each(chapters)(
-  "each question in the header of $id leads to its section, from the page and the search",
-  (chapter) => {
+test.each(ids.filter(isNumberedChapter))(
+  "each question in the header of %s leads to its section, from the page and the search",
+  (notebook) => {
+    const chapter = chapters.find(({ id }) => id === notebook)!;
     const { metadata } = JSON.parse(readFileSync(join(root, chapter.path), "utf8"));
     const asked = Object.entries<string>(metadata.distlab.asked);
     expect(asked).not.toEqual([]);

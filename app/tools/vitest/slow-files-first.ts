@@ -13,6 +13,7 @@ const slowFiles = [
   "grading/hostile/grade",
   "grading/answers/stories",
   "grading/labs/store-styles",
+  "browser/solving/standing",
   "browser/solving/harm",
   "browser/site/first-visits",
   "browser/site/every-part",

@@ -1,5 +1,5 @@
 /** A chapter shows only its lesson, an experiment in it is marked and can be taken back, and no stray key changes it. */
-import { rmSync } from "node:fs";
+import { readFileSync, rmSync } from "node:fs";
 import type { BrowserContext, Page } from "playwright-core";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { makeCourse, shown } from "../support/course";
@@ -158,6 +158,8 @@ test("what Restore and Delete remove can be opened from the home page after a re
   await chooseForCell(page, await addBelow(page, "store", "code", "const added = 1;"), "Delete");
   await page.locator(".banner", { hasText: "Your text is kept in the notebook “Removed text”." }).waitFor();
   await page.goto(`${server.origin}/index.html#/`);
+  // The home page saves what the chapter had no time for.
+  await poll(() => readFileSync(course.notebook("removed-text"), "utf8")).toContain("const added = 1;");
   await page.getByRole("main").getByRole("link", { name: "Removed text" }).click();
   await poll(() => page.locator(".prose pre").allInnerTexts()).toEqual([
     expect.stringContaining("console.log('edited');"),

@@ -162,6 +162,7 @@ test("an edit reruns its first result, and the others only where a reader wants 
   await type(page, "a", "let a = 7;");
   await run(page, "a");
   await poll(() => shown(page, "c")).toBe("c/8");
+  await ended(page, "c");
   expectOnce(await ran(page)).toEqual(["a", "b", "c"]);
 });
 

@@ -2,6 +2,7 @@
 import type { Page } from "playwright-core";
 import { test } from "vitest";
 import { eveningTour } from "../../../app/course/evening-tour";
+import type { Progress } from "../../../app/course/api-types";
 import { copyOfTheCourse } from "../support/course";
 import { cellOf, letTimePass, open, poll, run } from "../support/harness";
 import { context, server, useCourse, useNewReader } from "../support/session";
@@ -11,6 +12,8 @@ const elsewhere = "12-leader-election";
 
 useCourse(() => copyOfTheCourse("committed", [...eveningTour.stops.map(({ chapter }) => chapter), elsewhere]));
 useNewReader();
+
+const savedIn = async (chapter: string) => ((await server.ask("course/progress")) as Progress).chapters[chapter];
 
 async function settled(page: Page): Promise<void> {
   await page.locator("html[data-live] .cell").first().waitFor();
@@ -45,6 +48,7 @@ async function atSecondStop(): Promise<Page> {
 test("Continue leads to where the reader stopped on the tour, each time", async () => {
   const first = await atSecondStop();
   const place = await readOn(first);
+  await poll(async () => (await savedIn(stop!.chapter))?.cell).toBeTypeOf("string");
   await first.close();
   for (const visit of ["second", "third"]) {
     const { page } = await open(context, server, "");
@@ -78,8 +82,9 @@ async function workElsewhere(): Promise<void> {
   const { page } = await open(context, server, elsewhere);
   const id = await page.locator("[data-cell]:has(> .code-cell:not(.is-folded))").first().getAttribute("data-cell");
   await cellOf(page, id!).scrollIntoViewIfNeeded();
+  const before = (await savedIn(elsewhere))?.ranAt;
   await run(page, id!);
-  await letTimePass(2000);
+  await poll(async () => (await savedIn(elsewhere))?.ranAt).not.toBe(before);
   await page.close();
 }
 

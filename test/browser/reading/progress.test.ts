@@ -158,7 +158,12 @@ if (keepsWork) {
 if (hasServer)
   test("in another browser one comes to the same cell, below the head of the page", async () => {
     const first = await open(context, server, chapter);
-    await cellOf(first.page, "after").evaluate((cell) => cell.scrollIntoView({ block: "start" }));
+    // The page follows the scrolling from its first frame on, and holds the last place until the reader acts.
+    await first.page.evaluate("new Promise((done) => requestAnimationFrame(() => setTimeout(done)))");
+    await cellOf(first.page, "after").evaluate((cell) => {
+      cell.dispatchEvent(new Event("wheel", { bubbles: true }));
+      cell.scrollIntoView({ block: "start" });
+    });
     await poll(async () => ((await server.ask("course/progress")) as { leftOff: { cell: string } }).leftOff.cell).toBe(
       "after",
     );

@@ -65,10 +65,14 @@ test("an answer is saved after the browser has closed the database", async () =>
 
 test("on a full disk the page says that an answer is not saved, and the text stays until it is", async () => {
   const context = await newReader();
-  const page = await openExercise(context);
-  const session = await context.newCDPSession(page);
+  // Chromium remembers the free space for 30 s after a write, and a chapter soon writes its progress.
+  const home = await context.newPage();
+  await home.goto(server.address);
+  await home.locator(".map-row").first().waitFor();
+  const session = await context.newCDPSession(home);
   const { origin } = new URL(server.address);
   await session.send("Storage.overrideQuotaForOrigin", { origin, quotaSize: 1 });
+  const page = await openExercise(context);
   await write(page, `// mine\n`);
   await exerciseOn(page).getByText("not saved: this browser has no space left").waitFor();
   if (pictures !== undefined) await page.screenshot({ path: `${pictures}/full-disk.png` });

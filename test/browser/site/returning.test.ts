@@ -19,6 +19,7 @@ const dayMs = 86_400_000;
 async function classOf(hasWorker: boolean) {
   const { root, type } = smallCourse();
   const site = join(root, "site");
+  const now = Date.now();
   let writtenAt = 0;
   const server = createServer((request, response) => {
     const file = join(site, new URL(request.url!, "http://127.0.0.1").pathname.replace(/\/$/, "/index.html"));
@@ -47,7 +48,7 @@ async function classOf(hasWorker: boolean) {
       ];
       writeFileSync(join(root, "course.json"), JSON.stringify({ title: "CS 417", leaveOut: "others", weeks }));
       expectOnce(await type("site", "--out", "site", ...flags)).toMatchObject({ exitCode: 0 });
-      writtenAt = Math.floor((Date.now() - daysAgo * dayMs) / 1000) * 1000;
+      writtenAt = Math.floor((now - daysAgo * dayMs) / 1000) * 1000;
     },
     async visit(name: string): Promise<Page> {
       const page = await context.newPage();

@@ -6,7 +6,7 @@ import { readMutant } from "../../../app/course/mutants/read";
 import { sampledIf } from "../../support/sample";
 import { firstFailure } from "../support/answer-lines";
 import { copyOfTheCourse } from "../support/course";
-import { expectOnce, launch, letTimePass, newContext, open, poll, scrollTo, serve } from "../support/harness";
+import { expectOnce, launch, newContext, open, poll, scrollTo, serve } from "../support/harness";
 import { siteWith } from "../support/shared-site";
 import { serveFolder } from "../support/static-server";
 
@@ -80,11 +80,12 @@ test("a clicker leads from the answer's editor through the whole story, and on",
     const step = await page.locator("html[data-live] .presenter-step").innerText();
     await firstFailure(page, id, source);
     const parts = page.locator(".harm > :visible");
-    await parts.first().waitFor();
+    await page.locator(".harm .player-host[data-narrated]").waitFor();
     const unseen = new Set(await parts.allInnerTexts());
     for (let presses = 0; presses < 40 && unseen.size > 0; presses++) {
       await page.keyboard.press("PageDown");
-      await letTimePass(100);
+      // The clicker lays out in the next frame, and its scrolling moves the curtain in the one after.
+      await page.evaluate("(async () => { for (let n = 0; n < 5; n++) await new Promise(requestAnimationFrame); })()");
       const edges = await page.locator(".curtain, .presenter").all();
       const wall = Math.min(...(await Promise.all(edges.map(async (edge) => (await edge.boundingBox())!.y))));
       for (const part of await parts.all()) {

@@ -314,7 +314,10 @@ test(
 test("a problem that is answered in two tabs counts once", async () => {
   const { page, context, card } = await visit(chapter);
   const { page: second } = await open(context, site, chapter);
-  for (const one of [card, second.getByRole("region", { name: "Problem" })]) await answer(one, rightOf(0));
+  const cards = [card, second.getByRole("region", { name: "Problem" })];
+  // A round loads after its page. One that loads after the first answer rightly begins at the second problem.
+  for (const one of cards) await one.getByText("Problem 1 of 4").waitFor();
+  for (const one of cards) await answer(one, rightOf(0));
   await poll(async () => Object.keys((await site.ask("course/practice")) as object)).toHaveLength(2);
   await page.reload();
   await poll(() => card.innerText()).toMatch(/Problem 2 of 4/i);

@@ -47,7 +47,8 @@ useCourse(
 );
 
 const workbenchOf = (page: Page) => page.getByRole("main", { name: "Workbench" });
-const press = (page: Page, name: string) => workbenchOf(page).getByRole("button", { name, exact: true }).click();
+const buttonOf = (page: Page, name: string) => workbenchOf(page).getByRole("button", { name, exact: true });
+const press = (page: Page, name: string) => buttonOf(page, name).click();
 const says = (page: Page, text: string | RegExp) =>
   workbenchOf(page).getByText(text).first().waitFor({ timeout: 90_000 });
 const pointsOf = (page: Page) => poll(() => workbenchOf(page).locator(".points").textContent());
@@ -71,7 +72,14 @@ const checkEnds = (page: Page) =>
   workbenchOf(page).getByRole("button", { name: "Stop" }).waitFor({ state: "detached", timeout: 120_000 });
 
 async function startCheck(page: Page): Promise<void> {
-  await Promise.all([page.locator(".workbench progress").waitFor(), press(page, "Check")]);
+  // A short check can begin and end between two looks of `waitFor`.
+  await page.evaluate(`self.hasCheckBegun = false;
+    new MutationObserver((_, observer) => {
+      self.hasCheckBegun = document.querySelector(".workbench progress") !== null;
+      if (self.hasCheckBegun) observer.disconnect();
+    }).observe(document.body, { childList: true, subtree: true });`);
+  await press(page, "Check");
+  await poll(() => page.evaluate("self.hasCheckBegun")).toBe(true);
 }
 
 async function check(page: Page): Promise<void> {
@@ -114,19 +122,23 @@ async function serveSite(): Promise<string> {
   return files.address.replace(/\/$/, "");
 }
 
-/** Saves the work of one browser as a file, and loads that in another. */
-async function takeWorkAlong(origin: string, from: BrowserContext, to: BrowserContext): Promise<void> {
-  const [source, target] = [await from.newPage(), await to.newPage()];
-  await Promise.all([source.goto(`${origin}/`), target.goto(`${origin}/`)]);
-  await Promise.all([source, target].map((page) => page.locator("html[data-live]").waitFor({ state: "attached" })));
+async function openHome(context: BrowserContext, origin: string): Promise<Page> {
+  const page = await context.newPage();
+  await page.goto(`${origin}/`);
+  await page.locator("html[data-live]").waitFor({ state: "attached" });
+  return page;
+}
+
+/** Saves the work of one browser as a file, and loads that in another. @param source from `openHome` */
+async function takeWorkAlong(source: Page, to: BrowserContext, origin: string): Promise<void> {
   const button = source.getByRole("button", { name: "Save as a file" });
-  const [file] = await Promise.all([source.waitForEvent("download"), button.click()]);
+  const [target, file] = await Promise.all([openHome(to, origin), source.waitForEvent("download"), button.click()]);
   await target.getByLabel("File of saved work").setInputFiles(await file.path());
   await target
     .locator("main")
     .getByText(/^Loaded /)
     .waitFor();
-  await Promise.all([source.close(), target.close()]);
+  await target.close();
 }
 
 describe("on the server", () => {
@@ -238,7 +250,7 @@ describe("on a site", () => {
     await check(first);
     await pointsOf(first).toMatch(/^1 of \d settled$/);
     const page = await openWorkbench(work, origin, topUp);
-    await takeWorkAlong(origin, home, work);
+    await takeWorkAlong(await openHome(home, origin), work, origin);
     await pointsOf(page).toMatch(/^1 of \d settled$/);
     await says(page, "// from home");
   });
@@ -254,20 +266,13 @@ describe("on a site", () => {
 });
 
 /** test/programs/page/state/views-agree.test.ts plays many more of these sequences, with every form of exercise. */
-test.each([
-  ["the server", 1],
-  ["a site", 2],
-])("on %s, all views agree after each of a repair's random steps (seed %i)", async (place, seed) => {
-  const site = place === "a site" ? await serveSite() : undefined;
+async function expectViewsToAgree(seed: number, site?: string): Promise<void> {
   const origin = site ?? server.origin;
   const page = site
     ? await openWorkbench(await newBrowser(site), site, topUp)
     : await begin(topUp, programOf(topUp, 0));
-  const otherBrowser = await newBrowser(site);
-  const [secondTab, elsewhere] = [
-    await openWorkbench(page.context(), origin, topUp),
-    await openWorkbench(otherBrowser, origin, topUp),
-  ];
+  const secondTab = await openWorkbench(page.context(), origin, topUp);
+  const home = site ? await openHome(page.context(), site) : undefined;
   const viewOf = async (tab: Page): Promise<string[]> => [
     await ticksOf(tab),
     ...(await tab
@@ -276,6 +281,12 @@ test.each([
   ];
   const random = createRandom(seed);
   const edit = () => write(page, `${programOf(topUp, random.pick([0, 1, 1]))}// ${random.pick([1, 2, 3])}\n`);
+  const reset = async (): Promise<void> => {
+    await edit();
+    await press(page, "Reset");
+    await poll(() => buttonOf(page, "Reset").isDisabled()).toBe(true);
+  };
+  // Each step ends when the page shows its effect. Before that, all views would agree on the previous state.
   const steps = {
     edit,
     check: () => check(page),
@@ -292,12 +303,17 @@ test.each([
           ),
         )
         .then(() => checkEnds(page)),
-    hint: () => page.locator(".complaint-help .next-hint").click(),
-    reset: () => edit().then(() => press(page, "Reset")),
+    async hint() {
+      const hints = page.locator(".complaint-help li");
+      const count = await hints.count();
+      await page.locator(".complaint-help .next-hint").click();
+      await poll(() => hints.count()).toBe(count + 1);
+    },
+    reset,
     "reset and undo": () =>
-      edit()
-        .then(() => press(page, "Reset"))
-        .then(() => press(page, "Undo reset")),
+      reset()
+        .then(() => press(page, "Undo reset"))
+        .then(() => buttonOf(page, "Undo reset").waitFor({ state: "detached" })),
     reload: () => page.reload().then(() => workbenchOf(page).locator(".cm-content").waitFor()),
   };
   await write(page, programOf(topUp, 1));
@@ -308,14 +324,19 @@ test.each([
       `a second tab after ${name}`,
     ).toBe(true);
     // A saved file has no reset, since an import never replaces an answer by the stub. It therefore goes to a new browser.
-    const visitor = site ? await newBrowser(site) : undefined;
-    if (visitor) await takeWorkAlong(origin, page.context(), visitor);
-    const other = visitor
-      ? await openWorkbench(visitor, origin, topUp)
-      : await elsewhere.reload().then(() => elsewhere);
+    const visitor = await newBrowser(site);
+    if (home) await takeWorkAlong(home, visitor, origin);
+    const other = await openWorkbench(visitor, origin, topUp);
     await poll(() => viewOf(other), `a second browser after ${name}`).toEqual(await viewOf(page));
-    await visitor?.close();
+    await visitor.close();
   }
   if (!site)
     expectOnce(await command("hint", topUp)).toContain(await page.locator(".complaint > h2:first-child").innerText());
-});
+}
+
+test("on the server, all views agree after each of a repair's random steps", () => expectViewsToAgree(1));
+
+// Each of its nine steps starts a browser with a new profile, which takes minutes in all.
+test("on a site, all views agree after each of a repair's random steps", { tags: "release" }, async () =>
+  expectViewsToAgree(2, await serveSite()),
+);

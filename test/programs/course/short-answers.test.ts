@@ -1,5 +1,5 @@
 /** The short answers: they name real chapters, search finds them, and the page of all questions leaves none out. */
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
 import { buildSearchIndex } from "../../../app/course/search-index";
@@ -13,7 +13,6 @@ import { applyProgressChange } from "../../../app/work/progress";
 import { commandLine } from "../cli/fakes";
 
 const root = join(import.meta.dirname, "../../..");
-const ids = readdirSync(join(root, "notebooks")).flatMap((name) => /^(.+)\.ipynb$/.exec(name)?.[1] ?? []);
 let chapters: readonly ChapterInfo[];
 let answers: readonly ChapterInfo[];
 let entries: Awaited<ReturnType<typeof buildSearchIndex>>;
@@ -25,16 +24,18 @@ beforeAll(async () => {
   entries = await buildSearchIndex(ofCourse, join(root, "lib/dist"));
 });
 
-test.each(ids.filter(isShortAnswer))(
-  "%s builds on chapters, and is the first result for each of its questions",
-  (notebook) => {
-    const answer = answers.find(({ id }) => id === notebook)!;
-    expect(chapters.map(({ id }) => id)).toEqual(expect.arrayContaining([...answer.prerequisites]));
+test("each builds on chapters, and is the first result for each of its questions", () => {
+  expect(answers).not.toEqual([]);
+  for (const answer of answers) {
+    expect(
+      chapters.map(({ id }) => id),
+      answer.id,
+    ).toEqual(expect.arrayContaining([...answer.prerequisites]));
     const asked = answer.searchEntries.filter(({ kind }) => kind === "question").map(({ name }) => name);
     expect(asked[0]).toBe(answer.title);
     expect(asked.filter((question) => search(entries, question).entries[0]?.chapter !== answer.id)).toEqual([]);
-  },
-);
+  }
+});
 
 const modernDesigns = [
   ["Temporal", "q-durable-execution"],
@@ -75,21 +76,20 @@ test("the page of all questions has each short answer once, and each chapter wit
   }
 });
 
-test.each(ids.filter(isNumberedChapter))(
-  "each question in the header of %s leads to its section, from the page and the search",
-  (notebook) => {
-    const chapter = chapters.find(({ id }) => id === notebook)!;
+test("each question in a chapter's header leads to its section, from the page and the search", () => {
+  expect(chapters).not.toEqual([]);
+  for (const chapter of chapters) {
     const { metadata } = JSON.parse(readFileSync(join(root, chapter.path), "utf8"));
     const asked = Object.entries<string>(metadata.distlab.asked);
-    expect(asked).not.toEqual([]);
+    expect(asked, chapter.id).not.toEqual([]);
     const { others } = questionsBySubject(entries).chapters.find(({ title }) => title === chapter.title)!.notebooks[0]!;
     for (const [name, question] of asked) {
       const section = expect.objectContaining({ kind: "section", name, question });
       expect(others).toContainEqual(section);
       expect(search(entries, question).entries.slice(0, 3)).toContainEqual(section);
     }
-  },
-);
+  }
+});
 
 test("reading one does not move the reader's place in the course", () => {
   const inChapter = applyProgressChange(

@@ -1,5 +1,5 @@
 /** `useNotesChannel`, which `Presenter` calls, connects the presenting tab with the notes window (notes.tsx). */
-import { useEffect } from "preact/hooks";
+import { useLayoutEffect } from "preact/hooks";
 import { questionOf, predictionSolutionOf } from "../../../notebook/prediction";
 import type { PresentationStep } from "../../model/presentation-steps";
 import type { OpenChapter } from "../../state/chapter/chapter";
@@ -65,7 +65,8 @@ export function useNotesChannel(
   stepIndex: number,
   advance: (direction: number) => void,
 ): void {
-  useEffect(() => {
+  // `useEffect` would run a frame later, and a key within that frame would advance from the previous step.
+  useLayoutEffect(() => {
     const sendState = (): void => {
       if (!document.hidden) channel.send({ kind: "shown", shown: presentationStateOf(chapter, steps, stepIndex) });
     };

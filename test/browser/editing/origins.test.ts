@@ -34,31 +34,35 @@ test("a constant that is declared again lengthens the cut, in which Ben still wa
   await poll(() => rowOf(page, "one-copy", "linearizable").innerText()).toContain("Ben cannot read or write");
 });
 
-test("a helper shows a store that the reader has renamed under its new name", async () => {
+test("a helper shows a store that the reader has renamed under its new name", { tags: "release" }, async () => {
   const { page } = await open(context, server, chapter);
   await run(page, "first-row");
   await experiment(page, 'firstTry.name = "my try";', "with-times");
   await poll(() => rowOf(page, "with-times", "my try").count()).toBe(1);
 });
 
-test("the result of a deleted cell is out of date in a second browser too, until it runs again", async () => {
-  const { page } = await open(context, server, chapter);
-  const id = await experiment(page, "const repairMs = 1000;", "one-copy");
-  await chooseForCell(page, id, "Delete");
-  const marksIn = (one: Page, cell: string): Promise<number> => cellOf(one, cell).getByText("out of date").count();
-  await poll(() => marksIn(page, "one-copy")).toBe(1);
-  await savedIs(page, "saved");
+test(
+  "the result of a deleted cell is out of date in a second browser too, until it runs again",
+  { tags: "release" },
+  async () => {
+    const { page } = await open(context, server, chapter);
+    const id = await experiment(page, "const repairMs = 1000;", "one-copy");
+    await chooseForCell(page, id, "Delete");
+    const marksIn = (one: Page, cell: string): Promise<number> => cellOf(one, cell).getByText("out of date").count();
+    await poll(() => marksIn(page, "one-copy")).toBe(1);
+    await savedIs(page, "saved");
 
-  const second = await newContext(browser, server);
-  onTestFinished(() => second.close());
-  const other = (await open(second, server, chapter)).page;
-  await scrollTo(cellOf(other, "one-copy"));
-  await poll(() => marksIn(other, "one-copy")).toBe(1);
-  expectOnce(await marksIn(other, "first-row")).toBe(0);
-  await run(other, "one-copy");
-  await savedIs(other, "saved");
-  await poll(() => marksIn(other, "one-copy")).toBe(0);
-});
+    const second = await newContext(browser, server);
+    onTestFinished(() => second.close());
+    const other = (await open(second, server, chapter)).page;
+    await scrollTo(cellOf(other, "one-copy"));
+    await poll(() => marksIn(other, "one-copy")).toBe(1);
+    expectOnce(await marksIn(other, "first-row")).toBe(0);
+    await run(other, "one-copy");
+    await savedIs(other, "saved");
+    await poll(() => marksIn(other, "one-copy")).toBe(0);
+  },
+);
 
 test("a note that begins with a heading uncovers no result", async () => {
   const { page } = await open(context, server, chapter, "held back");

@@ -90,11 +90,7 @@ describe("an exercise's file", () => {
       });
 
       test("that was changed elsewhere while one writes is shown beside one's own text, and one chooses", async () => {
-        // The page reads the file once more when it opens, and would take over a change made before that.
-        const [{ page }] = await Promise.all([
-          open(context, server, chapter),
-          context.waitForEvent("response", (response) => response.url().endsWith(`/course/exercises/${id}`)),
-        ]);
+        const { page } = await open(context, server, chapter);
         await exerciseOf(page).locator(".cm-content").waitFor();
         writeFileSync(course.exercise(id), "// theirs\n");
         await write(page, "// mine\n");

@@ -70,7 +70,7 @@ for (const [what, expectIt] of [
     }
   });
 
-test("a clicker leads from the answer's editor through the whole story, and on", async () => {
+test("a clicker leads from the answer's editor through the whole story, and on", { tags: "release" }, async () => {
   const course = copyOfTheCourse("committed", [chapter]);
   const server = await serve(course, true);
   const context = await newContext(browser, server, { viewport: { width: 1280, height: 720 } });

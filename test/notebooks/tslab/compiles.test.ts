@@ -70,14 +70,5 @@ function codeOf(path: string): (readonly [id: string, code: string])[] {
   return code.map((cell) => [String(cell["id"]), multilineText(cell.source)]);
 }
 
-test("the cells that rename a property in a pattern, with the cells before them", () => {
-  const faults = allNotebooks(courseRoot()).flatMap((path) => {
-    const cells = codeOf(path);
-    const last = cells.findLastIndex(([, code]) => bindingsIn(code).some(({ propertyName }) => propertyName));
-    return faultsOf(cells.slice(0, last + 1)).map((fault) => `${basename(path)}, ${fault}`);
-  });
-  expect(faults).toEqual([]);
-});
-
 for (const path of allNotebooks(courseRoot()))
   test(basename(path), { tags: "release" }, () => expect(faultsOf(codeOf(path))).toEqual([]));

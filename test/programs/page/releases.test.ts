@@ -29,11 +29,20 @@ const released = (chapter: string, format: number): Notebook =>
     records.releases.find((release) => release.format === format)!,
     chapter,
   )!;
-const today = (chapter: string) => readNotebook(read(`notebooks/${chapter}.ipynb`));
+/** Hundreds of links lead into the same few chapters. */
+function oncePerChapter<Value>(compute: (chapter: string) => Value): (chapter: string) => Value {
+  const values = new Map<string, Value>();
+  return (chapter) => values.get(chapter) ?? values.set(chapter, compute(chapter)).get(chapter)!;
+}
+const today = oncePerChapter((chapter) => readNotebook(read(`notebooks/${chapter}.ipynb`)));
+const wholeRecords = oncePerChapter((chapter) => recordsOf(records, [chapter]));
+const withoutSolutions = oncePerChapter((chapter) =>
+  recordsOf(publishedRecordsOf(records, new Map([[chapter, today(chapter)]]), publicationOf([chapter])), [chapter]),
+);
 const linkOf = (form: number, cell: string) =>
   `code-${form}-${cell}_${deflateRawSync(JSON.stringify({ cells: [[cell, null, []]] })).toString("base64url")}`;
-const opened = (link: string, now: Notebook, chapter = "05-two-generals", published = records) =>
-  resolveSharedLink(chapter, now, parseLinkAddress(link)!, async () => recordsOf(published, [chapter]));
+const opened = (link: string, now: Notebook, chapter = "05-two-generals", recordsFor = wholeRecords) =>
+  resolveSharedLink(chapter, now, parseLinkAddress(link)!, async () => recordsFor(chapter));
 /** The chapter after an author has changed these cells' code. */
 const edited = (notebook: Notebook, isEdited: (id: string) => boolean = () => true): Notebook => ({
   ...notebook,
@@ -99,20 +108,18 @@ test("a new link finds its release by its code, and a teacher's own chapter is n
 });
 
 test.each(samples)("$name opens whole in a copy that withholds the solutions", async ({ chapter, link, source }) => {
-  const published = publishedRecordsOf(records, new Map([[chapter, today(chapter)]]), publicationOf([chapter]));
-  const sent = await opened(link, edited(today(chapter)), chapter, published);
+  const sent = await opened(link, edited(today(chapter)), chapter, withoutSolutions);
   expect([sent.link.appliesCleanly, sent.link.cells.at(-1)!.source]).toEqual([true, source]);
 });
 
 test("a link from a copy that withheld the solutions finds its release, and is sent on with it", async () => {
   const chapter = "05-two-generals";
   const publication = publicationOf([chapter]);
-  const published = publishedRecordsOf(records, new Map([[chapter, today(chapter)]]), publication);
   const then = { ...fifth, cells: fifth.cells.filter(publication.hasCell) };
   expect(then.cells.length).toBeLessThan(fifth.cells.length);
   let link = await encodeLink(buildLinkPayload(then, then, "two-bobs"));
   for (let sends = 0; sends < 2; sends += 1) {
-    const sent = await opened(link, edited(today(chapter)), chapter, published);
+    const sent = await opened(link, edited(today(chapter)), chapter, withoutSolutions);
     expect(sent.link.cells.at(-1)!.source).toBe(fifth.cells.find(({ id }) => id === "two-bobs")!.source);
     link = await encodeLink({ cells: sent.link.cells, codeVersion: sent.link.codeVersion });
   }

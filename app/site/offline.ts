@@ -21,8 +21,9 @@ export const renewScript = `{
     return true;
   };
   addEventListener("DOMContentLoaded", async () => {
-    const [{ transferSize, encodedBodySize } = {}] = performance.getEntriesByType("navigation");
-    const isFromHost = transferSize > encodedBodySize && encodedBodySize > 0;
+    const [{ transferSize, encodedBodySize, workerStart } = {}] = performance.getEntriesByType("navigation");
+    // A page from the service worker counts as transferred, even if the host only said "not modified".
+    const isFromHost = !workerStart && transferSize > encodedBodySize && encodedBodySize > 0;
     if (!isFromHost && (await distlabIsOutdated())) location.reload();
   });
 }`;

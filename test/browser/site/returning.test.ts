@@ -6,6 +6,7 @@ import { extname, join } from "node:path";
 import type { BrowserContext, Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
 import { exercise, first, second, smallCourse } from "../../programs/site/small-course";
+import { sampledIf } from "../../support/sample";
 import { expectOnce, poll, savedIs, textOf, type as typeInto } from "../support/harness";
 import { allowPageError } from "../support/page-errors";
 import { browser, useBrowser } from "../support/session";
@@ -58,12 +59,7 @@ async function classOf(hasWorker: boolean) {
   };
 }
 
-test.each([
-  { hasWorker: true, daysAgo: 0 },
-  { hasWorker: false, daysAgo: 0 },
-  // A copy that keeps the dates of files, or a restored backup, makes the host answer "not modified".
-  { hasWorker: true, daysAgo: 7 },
-])("a returning learner gets the new week: %j", async ({ hasWorker, daysAgo }) => {
+async function expectNewWeek(hasWorker: boolean, daysAgo: number): Promise<void> {
   const { publish, visit } = await classOf(hasWorker);
   await publish(7, "nothing");
   const [home, placeholder] = [await visit("index.html"), await visit(`${second}.html`)];
@@ -76,7 +72,14 @@ test.each([
   await page.locator(`main a[href^="${second}.html"]`).first().click();
   await page.getByRole("heading", { name: "Two generals" }).waitFor();
   await page.locator("html[data-live]").waitFor();
-});
+}
+
+// A copy that keeps the dates of files, or a restored backup, makes the host answer "not modified".
+for (const daysAgo of [0, 7])
+  for (const hasWorker of [true, false]) {
+    const title = `a returning learner gets the new week: ${JSON.stringify({ hasWorker, daysAgo })}`;
+    test(title, sampledIf(daysAgo === (hasWorker ? 7 : 0)), () => expectNewWeek(hasWorker, daysAgo));
+  }
 
 test("an open tab goes on with the new files, and reloads with its edit if the chapter's own are gone", async () => {
   const { root, publish, visit } = await classOf(false);

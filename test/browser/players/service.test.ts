@@ -178,28 +178,32 @@ test(
   },
 );
 
-test("the workbench shows a brief's targets, calls and prices, and after a pass another design", async () => {
-  const solution = readFileSync(join(course.path, "solutions", briefs, "sale.ts"), "utf8");
-  // Otherwise the label would be read while the picture plays its way into the first stop.
-  const page = await visit(briefs, { reducedMotion: "reduce" });
-  await page.getByRole("link", { name: "Open the workbench" }).nth(1).press("Enter");
-  const bench = page.getByRole("main", { name: "Workbench" });
-  await poll(() => bench.locator(".price-list").innerText()).toContain("€760");
-  await press(bench, "Check");
-  const calls = bench.locator(".step-line", { hasText: "db.read" });
-  const label = await calls.getAttribute("data-label");
-  expect(label).toMatch(/^[\d,]+ per second/);
-  await poll(() => bench.locator(".service-figures").innerText()).toMatch(/✗[^]*goal: /);
-  await picture(page, "missed");
-  await bench.getByRole("slider").press("End");
-  await poll(() => calls.getAttribute("data-label")).not.toBe(label);
-  await bench.locator(".cm-content").first().press("ControlOrMeta+a");
-  await page.keyboard.insertText(solution);
-  await press(bench, "Check");
-  await bench.getByRole("heading", { name: "Another design that passes" }).waitFor();
-  expectOnce(await bench.locator(".service-figures").innerText()).not.toContain("✗");
-  await picture(page, "passed");
-}, 90_000);
+test(
+  "the workbench shows a brief's targets, calls and prices, and after a pass another design",
+  { tags: "release" },
+  async () => {
+    const solution = readFileSync(join(course.path, "solutions", briefs, "sale.ts"), "utf8");
+    // Otherwise the label would be read while the picture plays its way into the first stop.
+    const page = await visit(briefs, { reducedMotion: "reduce" });
+    await page.getByRole("link", { name: "Open the workbench" }).nth(1).press("Enter");
+    const bench = page.getByRole("main", { name: "Workbench" });
+    await poll(() => bench.locator(".price-list").innerText()).toContain("€760");
+    await press(bench, "Check");
+    const calls = bench.locator(".step-line", { hasText: "db.read" });
+    const label = await calls.getAttribute("data-label");
+    expect(label).toMatch(/^[\d,]+ per second/);
+    await poll(() => bench.locator(".service-figures").innerText()).toMatch(/✗[^]*goal: /);
+    await picture(page, "missed");
+    await bench.getByRole("slider").press("End");
+    await poll(() => calls.getAttribute("data-label")).not.toBe(label);
+    await bench.locator(".cm-content").first().press("ControlOrMeta+a");
+    await page.keyboard.insertText(solution);
+    await press(bench, "Check");
+    await bench.getByRole("heading", { name: "Another design that passes" }).waitFor();
+    expectOnce(await bench.locator(".service-figures").innerText()).not.toContain("✗");
+    await picture(page, "passed");
+  },
+);
 
 test("a clicker shows every stop whole, in letters for a room", { tags: "release" }, async () => {
   const page = await visit(chapter);

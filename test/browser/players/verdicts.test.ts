@@ -40,7 +40,7 @@ const protocol = raftLogWith({ isUpToDate: () => true })({ members: 3, firstLead
 const found = explore({ protocol, properties: raftSafety, network: "ordered", firings: 1 });
 show(verdict(found.holds, { text: "breaks a guarantee", run: found.counterexample }));`;
 
-test("a lone ✗ of an edited Raft opens narrated, with its logs and the details", { timeout: 240_000 }, async () => {
+test("a lone ✗ of an edited Raft opens narrated, with its logs and the details", { tags: "release" }, async () => {
   const { page } = await open(sender, server, "");
   await page.getByLabel("Title of the new notebook").fill("Hasty voters");
   await button(page, "New notebook").click();
@@ -61,7 +61,7 @@ const longElection = `import { changRoberts, show, simulate, verdict } from "dis
 const run = simulate({ protocol: changRoberts({ members: 6 }) });
 show(verdict(false, { text: "too slow", run, outcome: () => "the client still waits" }));`;
 
-test("a ✗ that opens as a diagram shows its closing words in a small window", { timeout: 240_000 }, async () => {
+test("a ✗ that opens as a diagram shows its closing words in a small window", { tags: "release" }, async () => {
   const { page } = await open(sender, server, "");
   await page.setViewportSize({ width: 1366, height: 600 });
   await page.getByLabel("Title of the new notebook").fill("Long election");

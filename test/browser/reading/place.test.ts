@@ -88,26 +88,30 @@ async function workElsewhere(): Promise<void> {
   await page.close();
 }
 
-test("looking something up does not end the tour, even where one has worked before, but working there does", async () => {
-  await workElsewhere();
-  const page = await atSecondStop();
-  await readOn(page);
-  await page.getByRole("button", { name: /^Search/ }).click();
-  await page.getByRole("combobox").fill("fencing token");
-  await page
-    .getByRole("option", { name: /term · 12/ })
-    .first()
-    .click();
-  await page.waitForURL(new RegExp(elsewhere));
-  await readOn(page);
-  const card = page.locator(".home-next .continue").first();
-  await page.goto(`${server.origin}/index.html#/`);
-  await poll(() => card.innerText()).toMatch(/Continue with step 2 of/i);
+test(
+  "looking something up does not end the tour, even where one has worked before, but working there does",
+  { tags: "release" },
+  async () => {
+    await workElsewhere();
+    const page = await atSecondStop();
+    await readOn(page);
+    await page.getByRole("button", { name: /^Search/ }).click();
+    await page.getByRole("combobox").fill("fencing token");
+    await page
+      .getByRole("option", { name: /term · 12/ })
+      .first()
+      .click();
+    await page.waitForURL(new RegExp(elsewhere));
+    await readOn(page);
+    const card = page.locator(".home-next .continue").first();
+    await page.goto(`${server.origin}/index.html#/`);
+    await poll(() => card.innerText()).toMatch(/Continue with step 2 of/i);
 
-  await workElsewhere();
-  await page.reload();
-  await poll(() => card.innerText()).toMatch(/Continue where you left off/i);
-});
+    await workElsewhere();
+    await page.reload();
+    await poll(() => card.innerText()).toMatch(/Continue where you left off/i);
+  },
+);
 
 test("the search says that it is loading, and keeps an Enter that comes early", async () => {
   const { page } = await open(context, server, "");

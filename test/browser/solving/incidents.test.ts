@@ -190,22 +190,26 @@ test("a simulator that could not be loaded can be tried again", async () => {
   await card.getByText(vanishedChange.question).waitFor();
 });
 
-test("a room can read the evidence, votes on the cause and on the action, and nothing is saved", async () => {
-  const { page, card } = await visit(site, "");
-  await page.goto(`${site.origin}/on-call.html?present#cell-round`);
-  const cause = card.getByRole("button", { name: `Add a hand to: ${causes.expiredLease}` });
-  await cause.waitFor();
-  const sizes =
-    (await page.evaluate(`[...document.querySelectorAll(".incident :is(.incident-evidence span, li button)")]
+test(
+  "a room can read the evidence, votes on the cause and on the action, and nothing is saved",
+  { tags: "release" },
+  async () => {
+    const { page, card } = await visit(site, "");
+    await page.goto(`${site.origin}/on-call.html?present#cell-round`);
+    const cause = card.getByRole("button", { name: `Add a hand to: ${causes.expiredLease}` });
+    await cause.waitFor();
+    const sizes =
+      (await page.evaluate(`[...document.querySelectorAll(".incident :is(.incident-evidence span, li button)")]
     .map((one) => parseFloat(getComputedStyle(one).fontSize) * one.currentCSSZoom)`)) as number[];
-  expect(sizes.toSorted((one, other) => one - other)[0]).toBeGreaterThanOrEqual(18);
-  await card.locator(".incident-question").evaluate((question) => question.scrollIntoView({ behavior: "instant" }));
-  await cause.click();
-  await page.keyboard.press("ArrowRight");
-  await card.getByRole("button", { name: `Add a hand to: ${fence}` }).click();
-  await page.keyboard.press("ArrowRight");
-  await card.getByText("Right diagnosis").waitFor();
-  await card.getByText(`You chose: ${fence}`).waitFor();
-  await page.goto(`${site.origin}/on-call.html`);
-  await card.getByText("Case 1 of 5").waitFor();
-});
+    expect(sizes.toSorted((one, other) => one - other)[0]).toBeGreaterThanOrEqual(18);
+    await card.locator(".incident-question").evaluate((question) => question.scrollIntoView({ behavior: "instant" }));
+    await cause.click();
+    await page.keyboard.press("ArrowRight");
+    await card.getByRole("button", { name: `Add a hand to: ${fence}` }).click();
+    await page.keyboard.press("ArrowRight");
+    await card.getByText("Right diagnosis").waitFor();
+    await card.getByText(`You chose: ${fence}`).waitFor();
+    await page.goto(`${site.origin}/on-call.html`);
+    await card.getByText("Case 1 of 5").waitFor();
+  },
+);

@@ -177,20 +177,24 @@ describe("on the server", () => {
     expect(topAfter, "the file's bar has not pushed the code down").toBe(topBefore);
   });
 
-  test("Earlier versions opens at the text that was replaced last, and no two have one label", async () => {
-    const page = await begin(tally, solution);
-    await check(page);
-    await write(page, wasteful);
-    await check(page);
-    await write(page, solution);
-    await press(page, "Reset");
-    await says(page, "Undo reset");
-    await page.reload();
-    await press(page, "Earlier versions");
-    await poll(async () => new Set(await page.locator(".other-version option").allTextContents()).size).toBe(2);
-    await press(page, "Use this version");
-    await poll(() => readFileSync(course.exercise(tally), "utf8")).toBe(solution);
-  });
+  test(
+    "Earlier versions opens at the text that was replaced last, and no two have one label",
+    { tags: "release" },
+    async () => {
+      const page = await begin(tally, solution);
+      await check(page);
+      await write(page, wasteful);
+      await check(page);
+      await write(page, solution);
+      await press(page, "Reset");
+      await says(page, "Undo reset");
+      await page.reload();
+      await press(page, "Earlier versions");
+      await poll(async () => new Set(await page.locator(".other-version option").allTextContents()).size).toBe(2);
+      await press(page, "Use this version");
+      await poll(() => readFileSync(course.exercise(tally), "utf8")).toBe(solution);
+    },
+  );
 
   test.each([[["Undo reset"]], [["Best version", "Use this version"]]])(
     "after a reset and an edit, %j brings the ticks back",

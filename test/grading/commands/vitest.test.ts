@@ -146,19 +146,23 @@ test("watch mode judges the learner's copy again when it is saved", { tags: "rel
   }
 });
 
-test("in a handout, npm test judges an answer, beside a learner's test that imports it", async () => {
-  const handout = realpathSync(handedIn({}));
-  await writeHandout(root, handout, readPublication(root));
-  // Without its build script, a course uses the build that it has.
-  for (const path of ["app/bin/build.mjs", "lib"]) rmSync(join(handout, path), { recursive: true });
-  for (const path of ["node_modules", "lib", "app/dist"])
-    symlinkSync(join(root, path), join(handout, path), "junction");
-  write(handout, {
-    [fileOf(id)]: `${right}\nexport const mine = 7;`,
-    "test/mine.test.ts": `import { expect, test } from "vitest"; import { mine } from "../exercises/${id}";
+test(
+  "in a handout, npm test judges an answer, beside a learner's test that imports it",
+  { tags: "release" },
+  async () => {
+    const handout = realpathSync(handedIn({}));
+    await writeHandout(root, handout, readPublication(root));
+    // Without its build script, a course uses the build that it has.
+    for (const path of ["app/bin/build.mjs", "lib"]) rmSync(join(handout, path), { recursive: true });
+    for (const path of ["node_modules", "lib", "app/dist"])
+      symlinkSync(join(root, path), join(handout, path), "junction");
+    write(handout, {
+      [fileOf(id)]: `${right}\nexport const mine = 7;`,
+      "test/mine.test.ts": `import { expect, test } from "vitest"; import { mine } from "../exercises/${id}";
       test("mine", () => expect(mine).toBe(7));`,
-  });
-  const { stdout, stderr } = run("", ["app/bin/test.mjs", fileOf(id), "mine"], handout);
-  expect(stdout + stderr).toMatch(/Test Files +2 passed \(2\)/);
-  expect(pointsIn(handout)).toEqual({ [id]: 11 });
-});
+    });
+    const { stdout, stderr } = run("", ["app/bin/test.mjs", fileOf(id), "mine"], handout);
+    expect(stdout + stderr).toMatch(/Test Files +2 passed \(2\)/);
+    expect(pointsIn(handout)).toEqual({ [id]: 11 });
+  },
+);

@@ -150,7 +150,7 @@ describe("a leader that goes back one entry per heartbeat", () => {
     expect(numbersOf("failed", verdictsOf(source))[0]).toBe(12);
   });
 
-  test("is shown a run in which no link stays cut", { tags: "long" }, () => {
+  test("is shown a run in which no link stays cut", { tags: "release" }, () => {
     const { sentence, kept } = judgeStage(plans[2]!, serversOf(source), { seed: 1308 });
     expect(sentence).toContain("has committed only");
     expect(kept!.schedule!.calm!.cut).toEqual([]);
@@ -217,7 +217,7 @@ describe("a check", { tags: "long" }, () => {
     expect(result.ladder!.current).toBe(1);
   });
 
-  test("ends the ladder with the real processes", async () => {
+  test("ends the ladder with the real processes", { tags: "release" }, async () => {
     const report = grading.explainResult(await check(programOf(16), 4));
     expect(report).toMatch(/All 16 steps pass.[^]*distlab cluster[^]*crash leader/);
   });

@@ -181,15 +181,22 @@ test.each([
   expect(status).toBe(1);
 });
 
-test("explore stops at a generator that is never run, and only prints the errors of untyped code", () => {
-  const unrun = typeWith(`function* buy() {}\nbuy();\n${template}`, "explore");
-  expect([unrun.status, unrun.stdout]).toEqual([1, ""]);
-  expect(unrun.stderr).toContain("mine.ts:2: buy(…) is created but never run");
-  const untyped = template
-    .replace("World<State>", "World")
-    .replace("isLeader(world.state(node))", "world.state(node)?.votes.length > 1");
-  expect(typeWith(untyped, "explore")).toMatchObject({ status: 0, stderr: expect.stringMatching(/^TypeScript says/) });
-});
+test(
+  "explore stops at a generator that is never run, and only prints the errors of untyped code",
+  { tags: "release" },
+  () => {
+    const unrun = typeWith(`function* buy() {}\nbuy();\n${template}`, "explore");
+    expect([unrun.status, unrun.stdout]).toEqual([1, ""]);
+    expect(unrun.stderr).toContain("mine.ts:2: buy(…) is created but never run");
+    const untyped = template
+      .replace("World<State>", "World")
+      .replace("isLeader(world.state(node))", "world.state(node)?.votes.length > 1");
+    expect(typeWith(untyped, "explore")).toMatchObject({
+      status: 0,
+      stderr: expect.stringMatching(/^TypeScript says/),
+    });
+  },
+);
 
 test("explore stops at a sentence that counts as true", () => {
   const joined = typeWith(
@@ -222,7 +229,7 @@ export default { protocol, properties: [always("one leader", (w) => !(w.state("A
   },
 );
 
-test("a JavaScript file needs types or --no-types, unless it states no claim of its own", () => {
+test("a JavaScript file needs types or --no-types, unless it states no claim of its own", { tags: "release" }, () => {
   const exploring = (options: string, flags = "") => {
     const text = `import * as lib from "distlab";\nexport default { protocol: lib.changRoberts({ members: 2 }), ${options} };`;
     writeFileSync(join(project, "mine.js"), text);
@@ -234,18 +241,22 @@ test("a JavaScript file needs types or --no-types, unless it states no claim of 
   expect(exploring("")).toMatchObject({ status: 0, stderr: "" });
 });
 
-test("a string that a field never has stops explore, and a field that a call has changed does not", () => {
-  const comparing = (word: string): string => `${template}
+test(
+  "a string that a field never has stops explore, and a field that a call has changed does not",
+  { tags: "release" },
+  () => {
+    const comparing = (word: string): string => `${template}
 const node: { role: "leader" | "follower" } = { role: "leader" };
 node.role = "leader";
 Object.assign(node, { role: "follower" });
 void (node.role === "${word}");`;
-  expect(typeWith(comparing("folower"), "explore")).toMatchObject({ status: 1, stdout: "" });
-  expect(typeWith(comparing("follower"), "explore")).toMatchObject({
-    status: 0,
-    stderr: expect.stringMatching(/^TypeScript says/),
-  });
-});
+    expect(typeWith(comparing("folower"), "explore")).toMatchObject({ status: 1, stdout: "" });
+    expect(typeWith(comparing("follower"), "explore")).toMatchObject({
+      status: 0,
+      stderr: expect.stringMatching(/^TypeScript says/),
+    });
+  },
+);
 
 test("explore gives the errors of the project's tsc, also in an imported file, and no others", () => {
   const files = {
@@ -263,20 +274,24 @@ export default { ...setup, faults: bounds };`,
   );
 });
 
-test.each([{}, { target: "es2025", lib: ["es2025"] }])("explore invents no error from the options %j", (options) => {
-  const folder = join(project, "newer");
-  mkdirSync(folder);
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const compilerOptions = { strict: true, skipLibCheck: true, types: [], ...options };
-  writeFileSync(join(folder, "tsconfig.json"), JSON.stringify({ compilerOptions }));
-  const source = misspelt.replace(/^.*/, "").replace("basename(process.cwd())", 'String(["a"].includes("a"))');
-  writeFileSync(join(folder, "mine.ts"), source);
-  expect(type("explore newer/mine.ts").stderr).toMatch(
-    /^error: .*\n {2}newer.mine\.ts:11: Property 'trem'.*\n.*--no-types.*\n$/,
-  );
-});
+test.each([{}, { target: "es2025", lib: ["es2025"] }])(
+  "explore invents no error from the options %j",
+  { tags: "release" },
+  (options) => {
+    const folder = join(project, "newer");
+    mkdirSync(folder);
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const compilerOptions = { strict: true, skipLibCheck: true, types: [], ...options };
+    writeFileSync(join(folder, "tsconfig.json"), JSON.stringify({ compilerOptions }));
+    const source = misspelt.replace(/^.*/, "").replace("basename(process.cwd())", 'String(["a"].includes("a"))');
+    writeFileSync(join(folder, "mine.ts"), source);
+    expect(type("explore newer/mine.ts").stderr).toMatch(
+      /^error: .*\n {2}newer.mine\.ts:11: Property 'trem'.*\n.*--no-types.*\n$/,
+    );
+  },
+);
 
-test("explore judges a referenced project by that project's options", () => {
+test("explore judges a referenced project by that project's options", { tags: "release" }, () => {
   const options = {
     composite: true,
     module: "esnext",

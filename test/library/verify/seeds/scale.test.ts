@@ -4,6 +4,7 @@ import { adversary, brokenProtocols, checkSeeds, fencedLease, paxos, raftElectio
 import { threePhaseCommit, twoPhaseCommit } from "distlab";
 import type { AnyProtocol, SimulateOptions } from "distlab";
 import { describe, expect, test } from "vitest";
+import { sampledIf } from "../../../support/sample";
 
 type Protocols = SimulateOptions["protocol"];
 type Out = Parameters<AnyProtocol["start"]>[2];
@@ -65,7 +66,8 @@ function outcomeOf(name: string, factor: number, isRepaired: boolean): string {
 describe.each([1, 10, 100, 1000])("with timers × %i", (factor) => {
   const namesWithout = (outcome: string, isRepaired: boolean): readonly string[] =>
     Object.keys(repairs).filter((name) => outcomeOf(name, factor, isRepaired) !== outcome);
+  const options = sampledIf(factor === 1 || factor === 1000);
 
-  test("every broken protocol is caught", () => expect(namesWithout("violated", false)).toEqual([]));
-  test("every repair gets its tick", () => expect(namesWithout("held", true)).toEqual([]));
+  test("every broken protocol is caught", options, () => expect(namesWithout("violated", false)).toEqual([]));
+  test("every repair gets its tick", options, () => expect(namesWithout("held", true)).toEqual([]));
 });

@@ -2,7 +2,7 @@
 import type { BrowserContext, Locator, Page } from "playwright-core";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { makeCourse, shown, type CellSource } from "../support/course";
-import { cellOf, expectOnce, newContext, open, poll } from "../support/harness";
+import { cellOf, expectOnce, newContext, open, poll, scrollTo } from "../support/harness";
 import { keepsWork, hasServer } from "../support/place";
 import { browser, server, useCourse } from "../support/session";
 
@@ -158,12 +158,9 @@ if (keepsWork) {
 if (hasServer)
   test("in another browser one comes to the same cell, below the head of the page", async () => {
     const first = await open(context, server, chapter);
-    // The page follows the scrolling from its first frame on, and holds the last place until the reader acts.
+    // The page follows the scrolling from its first frame on.
     await first.page.evaluate("new Promise((done) => requestAnimationFrame(() => setTimeout(done)))");
-    await cellOf(first.page, "after").evaluate((cell) => {
-      cell.dispatchEvent(new Event("wheel", { bubbles: true }));
-      cell.scrollIntoView({ block: "start" });
-    });
+    await scrollTo(cellOf(first.page, "after"), "start");
     await poll(async () => ((await server.ask("course/progress")) as { leftOff: { cell: string } }).leftOff.cell).toBe(
       "after",
     );

@@ -78,6 +78,7 @@ async function expectNewWeek(hasWorker: boolean, daysAgo: number): Promise<void>
 for (const daysAgo of [0, 7])
   for (const hasWorker of [true, false]) {
     const title = `a returning learner gets the new week: ${JSON.stringify({ hasWorker, daysAgo })}`;
+    // The gate has one case with a worker and old dates, and one with neither.
     test(title, sampledIf(daysAgo === (hasWorker ? 7 : 0)), () => expectNewWeek(hasWorker, daysAgo));
   }
 

@@ -222,14 +222,14 @@ export const editorOf = (page: Page, id: string): Locator =>
 export const outputOf = (page: Page, id: string): Locator => cellOf(page, id).locator(".outputs");
 
 /** Brings an element into view, also one that the page replaces meanwhile by its living twin. */
-export async function scrollTo(target: Locator): Promise<void> {
+export async function scrollTo(target: Locator, block: "center" | "start" = "center"): Promise<void> {
   const scroll = () =>
-    target.evaluate((element) => {
+    target.evaluate((element, where) => {
       // As a reader does it: from then on the page no longer holds the place where it was left.
       element.dispatchEvent(new Event("wheel", { bubbles: true }));
-      element.scrollIntoView({ block: "center" });
+      element.scrollIntoView({ block: where });
       return element.isConnected;
-    });
+    }, block);
   while (!(await scroll()));
 }
 

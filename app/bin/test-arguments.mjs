@@ -1,4 +1,4 @@
-// Translates the arguments of `npm test` into Vitest's: a suite becomes its folder, and `--release` a filter of tags.
+// Translates the arguments of `npm test` into Vitest's: a suite becomes its folder, and `--tier` excludes the other tiers' files.
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { isAbsolute, join, posix, relative, resolve } from "node:path";
@@ -8,17 +8,27 @@ import { root } from "./setup.mjs";
 
 const suites = ["repository", "library", "smoke", "notebooks", "programs", "grading", "browser", "install"];
 
-/**
- * Vitest's filter for each flag. The tag `long` keeps a case out of the quick tests, and `release` runs it only in the
- * audit before a release, unless it is also tagged `sample`. See docs/testing.md.
- */
-const tagsByFlag = {
-  "--quick": "!long && !sample && !release",
-  "--long": "sample || (long && !release)",
-  "--change": "!release || sample",
-  "--release": "release && !sample",
-  "--all": "release || !release",
+/** A file's name gives its tier, as in `raft.gate.test.ts`. Each value of `--tier` leaves out the files of its glob. */
+const excludedByTier = {
+  quick: "**/*.{gate,audit}.test.ts",
+  gate: "**/!(*.gate).test.ts",
+  audit: "**/!(*.audit).test.ts",
+  all: undefined,
 };
+const auditFiles = "**/*.audit.test.ts";
+
+const withoutTier = (path) => path.replace(/\.(?:gate|audit)(?=\.test\.ts$)/, "");
+
+/** Takes `--tier NAME` out of `args`, since Vitest does not know it. */
+function splitTier(args) {
+  const words = args.flatMap((arg) => (arg.startsWith("--tier=") ? arg.split("=") : arg));
+  const at = words.indexOf("--tier");
+  if (at < 0) return { tier: undefined, others: words };
+  const tier = words[at + 1] ?? "";
+  if (!Object.hasOwn(excludedByTier, tier))
+    throw new RangeError(`Unknown tier "${tier}". It must be one of: ${Object.keys(excludedByTier).join(", ")}.`);
+  return { tier, others: words.toSpliced(at, 2) };
+}
 
 /** Vitest would take the path in `-u PATH` for the option's value, and run the quick tests instead. */
 const hasOptionalValue = (arg) => ["-u", "--update", "--silent", "--changed"].includes(arg);
@@ -36,7 +46,13 @@ const testFiles = readdirSync(join(root, "test"), { recursive: true })
   .map((path) => `test/${path.replaceAll("\\", "/")}`)
   .filter((path) => path.endsWith(".test.ts") && !path.startsWith("test/formats/"));
 
-const filesWith = (part) => testFiles.filter((path) => path.toLowerCase().includes(part.replace(/:\d+$/, "")));
+/** The test files whose path contains `part`. "raft.test.ts" also finds raft.gate.test.ts and raft.audit.test.ts. */
+const filesWith = (part) =>
+  testFiles.filter((path) =>
+    [path, withoutTier(path)].some((name) => name.toLowerCase().includes(part.replace(/:\d+$/, ""))),
+  );
+
+const isFileName = (name) => /\.test\.ts(?::\d+)?$/.test(name);
 
 const isInTestPath = (part) => filesWith(part).length > 0;
 
@@ -69,31 +85,30 @@ function filtersFor(name) {
     throw new RangeError(
       `Unknown exercise, test suite or path "${name}". npx distlab list shows the exercises. The suites are: ${suites.join(", ")}.`,
     );
-  // Vitest needs a whole path before `:LINE`, and so does vitest.config.ts for a suite that is run by hand.
+  // Vitest needs whole paths before `:LINE` and for the tiers of a file, and vitest.config.ts for a suite that is run by hand.
   const line = /:\d+$/.exec(part)?.[0] ?? "";
   const files = filesWith(part);
   const isManual = files.every((path) => /^test\/(?:search|support)\//.test(path));
-  return line !== "" || isManual ? files.map((path) => path + line) : [part];
+  return isFileName(part) || isManual ? files.map((path) => path + line) : [part];
 }
 
-/** The key of `tagsByFlag` to use if none was typed. Test files that are named in full run all their cases. */
-function defaultFlag(paths) {
-  return paths.length > 0 && paths.every((path) => /\.test\.ts(?::\d+)?$/.test(path)) ? "--all" : "--change";
+/** Without `--tier`, the audit's files run only if all `paths` name files. */
+function tierOptions(tier, paths) {
+  const byDefault = paths.length > 0 && paths.every(isFileName) ? undefined : auditFiles;
+  const glob = tier === undefined ? byDefault : excludedByTier[tier];
+  return glob === undefined ? [] : [`--exclude=${glob}`];
 }
 
 /**
- * For example, `browser --release` becomes `test/browser/ --tagsFilter=release && !sample`.
+ * For example, `browser --tier audit` becomes `test/browser/`, and an `--exclude` for the other tiers.
  * @param {string[]} givenArgs
  * @param {string} cwd the folder in which the command was typed
  * @returns {string[]}
- * @throws RangeError if a name matches no test file
+ * @throws RangeError if a name matches no test file, or the tier is unknown
  */
 export function vitestArguments(givenArgs, cwd = root) {
-  const args = withRevisionJoined(givenArgs);
-  const flag = args.findLast((arg) => Object.hasOwn(tagsByFlag, arg));
-  const rest = args.filter(
-    (arg) => !Object.hasOwn(tagsByFlag, arg) && !["--search", "--after-quick"].includes(arg) && !hasOptionalValue(arg),
-  );
+  const { tier, others: args } = splitTier(withRevisionJoined(givenArgs));
+  const rest = args.filter((arg) => !hasOptionalValue(arg));
   const { filter: names, options } = parseCLI(["vitest", "run", ...rest]);
   const paths = names.filter((name) => !suites.includes(name)).map((name) => fromFolder(name, cwd));
   const projects = [...names.filter((name) => suites.includes(name)), ...(options.project ?? [])];
@@ -103,7 +118,9 @@ export function vitestArguments(givenArgs, cwd = root) {
     if (index >= 0) rest.splice(index, 1);
   }
   const passedOn = [...rest.filter((arg) => !/^--project\b/.test(arg)), ...args.filter(hasOptionalValue)];
-  if (paths.length + projects.length === 0 && (flag ?? "--quick") === "--quick") return passedOn;
+  // Without a name, vitest.config.ts takes the quick tests.
+  if (paths.length + projects.length === 0)
+    return (tier ?? "quick") === "quick" ? passedOn : ["test/", ...tierOptions(tier, paths), ...passedOn];
 
   const ofProjects = projects.flatMap((name) => filtersFor(`test/${name}/`));
   const ofPaths = paths.flatMap(filtersFor);
@@ -122,7 +139,7 @@ export function vitestArguments(givenArgs, cwd = root) {
       filesWith(part).flatMap((path) => (allowed.includes(path) ? (part.includes(":") ? part : path) : [])),
     );
   }
-  return [...filters, `--tagsFilter=${tagsByFlag[flag ?? defaultFlag(paths)]}`, ...passedOn];
+  return [...filters, ...tierOptions(tier, paths), ...passedOn];
 }
 
 /** The files that differ from the last commit, and those changed in commits since `revision`, as Vitest finds them. */
@@ -137,8 +154,8 @@ function changedFiles(revision) {
 }
 
 /**
- * The arguments of each Vitest run: usually just `args`. With `--changed`, the changed test files first get a run with
- * all their cases, whatever their tags. A run with `args` follows only if other files have changed too.
+ * The arguments of each Vitest run: usually just `args`. With `--changed`, the changed test files first get a run,
+ * whatever their tier. A run with `args` follows only if other files have changed too.
  * @param {string[]} args from `vitestArguments`
  * @param {(revision: string | undefined) => string[]} findChanges
  * @returns {string[][]}
@@ -151,8 +168,8 @@ export function vitestRuns(args, findChanges = changedFiles) {
   const selected = filter.length === 0 ? testFiles : filter.flatMap(filesWith);
   const tests = changes.filter((path) => selected.includes(path));
   if (tests.length === 0) return [args];
-  const options = args.slice(filter.length).filter((arg) => arg !== option && !arg.startsWith("--tagsFilter="));
-  const wholeFiles = [...tests, `--tagsFilter=${tagsByFlag["--all"]}`, ...options];
+  const options = args.slice(filter.length).filter((arg) => arg !== option && !arg.startsWith("--exclude="));
+  const wholeFiles = [...tests, ...options];
   return changes.every((path) => path.endsWith(".test.ts")) ? [wholeFiles] : [wholeFiles, args];
 }
 
@@ -167,7 +184,7 @@ export function noteOnAnswers(args, cwd) {
   if (args.includes("--help") || args.includes("-h")) return undefined;
   const namesIn = (words) => parseCLI(["vitest", "run", ...words]).filter;
   const filters = namesIn(vitestArguments(args, cwd));
-  const names = namesIn(args.filter((arg) => !Object.hasOwn(tagsByFlag, arg) && !hasOptionalValue(arg)));
+  const names = namesIn(splitTier(args).others.filter((arg) => !hasOptionalValue(arg)));
   const isInExercises = filters.length === 0 && answersAt(".", cwd).length > 0;
   const meant = isInExercises ? [`${normalised(cwd)}/`] : names.map(normalised).flatMap(answerPathsNamed);
   const unchecked = meant.filter(

@@ -1,4 +1,4 @@
-// `npm test [-- SUITE, PATH or EXERCISE … [--release | --all] [vitest's options]]`: installs packages and starts
+// `npm test [-- SUITE, PATH or EXERCISE … [--tier quick|gate|audit|all] [vitest's options]]`: installs packages and starts
 // Vitest. Without arguments, it runs the quick tests. See docs/testing.md.
 import { spawnSync } from "node:child_process";
 import { availableParallelism } from "node:os";
@@ -31,10 +31,6 @@ function defaultOptions(selection) {
 
 setUp(args.length === 0 ? ["commands"] : []);
 const { runs, note } = await selectionOrExit();
-// Tests with fixed seeds then search for failing ones: test/search/search.ts.
-if (args.includes("--search")) process.env.DISTLAB_SOAK = "1";
-// vitest.config.ts reads this.
-if (args.includes("--after-quick")) process.env.DISTLAB_TEST_AFTER_QUICK = "1";
 // app/tools/vitest/plugins.ts reads this.
 process.env.DISTLAB_TEST_BUILD = args.includes("--coverage") ? "0" : "1";
 let status = 0;

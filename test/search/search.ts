@@ -1,13 +1,12 @@
-/** The soak run's searches: each has a time limit, and starts at other seeds every day. */
+/** The searches of `.ci/run search`: each has a time limit, and starts at DISTLAB_SEED_FROM, which is another every day. */
 
 /** Also read by tests that are checked with the page's types, which do not know Node. */
 declare const process: { readonly env: Readonly<Record<string, string | undefined>> };
 
-/** Whether `npm test -- --search` is running. */
-export const isSoak = process.env["DISTLAB_SOAK"] === "1";
+/** Whether a test with fixed seeds is to search for failing ones instead. */
+export const isSoak = process.env["DISTLAB_SEED_FROM"] !== undefined;
 
-const day = Math.floor(Date.now() / 86_400_000);
-export const firstSeed = Number(process.env["DISTLAB_SEED_FROM"] ?? (day % 1000) * 100_000);
+export const firstSeed = Number(process.env["DISTLAB_SEED_FROM"] ?? 0);
 
 /** Bound before a test installs fake timers. */
 const realNow = performance.now.bind(performance);

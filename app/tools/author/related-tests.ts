@@ -51,7 +51,7 @@ const linksFromElsewhere: RelatedTests = {
     "test/programs/page/plans.test.ts":
       "Correct the plan in docs/instructor.md, and its notes in app/page/model/lesson-plans.ts. The weeks come from app/course/plan/twelve-weeks.json. To recompute their table and the README's hours, run: npx vitest run page/plans -u",
     "test/programs/course/evening-tour.test.ts": "Correct the stop's place in app/course/evening-tour.ts.",
-    "test/repository/docs-other-texts.test.ts":
+    "test/repository/docs-other-texts.gate.test.ts":
       "Write the section's present heading into docs/other-texts.md, with a † if it is folded.",
   },
 };
@@ -72,7 +72,7 @@ const gallery: RelatedTests = {
   title: "the failures and their rescues",
   inputsOf: ({ cells }) => cells,
   remedies: {
-    "test/notebooks/content/famous-failures.test.ts":
+    "test/notebooks/content/famous-failures.gate.test.ts":
       "Correct the failure's cells, or test/notebooks/content/failure-oracles.ts.",
   },
 };
@@ -88,14 +88,16 @@ export function relatedTestsOf({ id, has }: Workspace): readonly RelatedTests[] 
     {
       ...ofCode,
       title: "that Jupyter's tslab compiles the cells",
-      remedies: { "test/notebooks/tslab/compiles.test.ts": "Write that cell in a way that stock tslab can compile." },
+      remedies: {
+        "test/notebooks/tslab/compiles.gate.test.ts": "Write that cell in a way that stock tslab can compile.",
+      },
     },
     {
       ...ofCode,
       title: "the edits that the text invites",
       expectations: edits,
       remedies: {
-        "test/notebooks/runs/invited-edits.test.ts": `Make ${edits} say what the text now invites and promises.`,
+        "test/notebooks/runs/invited-edits.audit.test.ts": `Make ${edits} say what the text now invites and promises.`,
       },
     },
     {
@@ -103,8 +105,8 @@ export function relatedTestsOf({ id, has }: Workspace): readonly RelatedTests[] 
       title: "the narrated run",
       expectations: story,
       remedies: {
-        "test/notebooks/narration/reader.test.ts": `Correct the narrator (see docs/narration.md), or its edits in ${story}.`,
-        "test/notebooks/narration/true-sentences.test.ts": `Correct the narrator, or its claims in ${story}.`,
+        "test/notebooks/narration/reader.gate.test.ts": `Correct the narrator (see docs/narration.md), or its edits in ${story}.`,
+        "test/notebooks/narration/true-sentences.gate.test.ts": `Correct the narrator, or its claims in ${story}.`,
       },
     },
     {
@@ -113,7 +115,7 @@ export function relatedTestsOf({ id, has }: Workspace): readonly RelatedTests[] 
       inputsOf: declaredChecksOf,
       expectations: `test/notebooks/widening/records/${id}.txt`,
       remedies: {
-        "test/notebooks/widening/widening.test.ts": `If the new result is right, record it: npm run widen -- ${id} --update`,
+        "test/notebooks/widening/widening.audit.test.ts": `If the new result is right, record it: npm run widen -- ${id} --update`,
       },
     },
   ];

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { samplesFolder } from "./record-files";
 
 /** The test file that writes the samples. Its folder differs between releases, so Vitest finds it by name. */
-const sampler = "make-samples.test.ts";
+const sampler = "make-samples.";
 
 /** @param tree a temporary folder with the release's files */
 export function recordSamples(root: string, tree: string, format: number): void {

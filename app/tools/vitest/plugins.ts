@@ -85,18 +85,4 @@ const freshBuild: Plugin = {
   },
 };
 
-/** Notes when a test file's own code begins, for test/support/runner.ts. Imports are hoisted above this statement. */
-const markCollecting: Plugin = {
-  name: "mark-collecting",
-  enforce: "post",
-  transform(code, id) {
-    if (!id.endsWith(".test.ts")) return undefined;
-    return { code: `globalThis.collectingSince = process.cpuUsage();${code}`, map: null };
-  },
-};
-
-export const pluginsOf = (suite: string): Plugin[] => [
-  importsSource(suite) ? librarySource : libraryBuild,
-  freshBuild,
-  markCollecting,
-];
+export const pluginsOf = (suite: string): Plugin[] => [importsSource(suite) ? librarySource : libraryBuild, freshBuild];

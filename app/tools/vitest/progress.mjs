@@ -31,9 +31,7 @@ export default class ProgressReporter extends AnswerReporter {
 
   onTestModuleEnd(file) {
     const { testNamePattern } = this.ctx.config;
-    // test/support/runner.ts sets this.
-    const unselected = new Set(file.meta().idsWithOtherTags);
-    keepSelected(file.task, (task) => !unselected.has(task.id) && (testNamePattern?.test(task.fullTestName) ?? true));
+    keepSelected(file.task, (task) => testNamePattern?.test(task.fullTestName) ?? true);
     super.onTestModuleEnd(file);
     this.#ended += 1;
     if (!file.ok()) this.#failed += 1;
@@ -55,7 +53,7 @@ export default class ProgressReporter extends AnswerReporter {
   reportTestSummary(files, ...rest) {
     super.reportTestSummary(files.filter(hasCases), ...rest);
     if (files.some(hasCases)) return;
-    this.error("No case was selected. Check the pattern after -t, or add --all.");
+    this.error("No case was selected. Check the pattern after -t, or add --tier all.");
     process.exitCode = 1;
   }
 }

@@ -20,8 +20,7 @@ const slowFiles = [
   "browser/tab/browser-kernel",
   "install/installers/git",
 ];
-const isSlow = ({ moduleId }: TestSpecification): boolean =>
-  slowFiles.some((name) => moduleId.endsWith(`/${name}.test.ts`));
+const isSlow = ({ moduleId }: TestSpecification): boolean => slowFiles.some((name) => moduleId.includes(`/${name}.`));
 
 export class SlowFilesFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

@@ -68,7 +68,7 @@ const sample = grading
   .filter((id) => Number(chapterOf(id)) % 4 === 0)
   .filter((id) => grading.loadExercise(root, id).stages === undefined);
 
-/** test/grading/commands/verdicts.test.ts tries each kind of exercise, also under `distlab grade`. */
+/** test/grading/commands/verdicts.audit.test.ts tries each kind of exercise, also under `distlab grade`. */
 test.each(sample)("a wrong answer to %s", async (id) => {
   const exercise = grading.loadExercise(root, id);
   let compared = 0;

@@ -1,4 +1,4 @@
-/** The lines of a learner's answer in its failing case. What the page makes of them is in test/browser/solving/answer-lines.test.ts. */
+/** The lines of a learner's answer in its failing case. What the page makes of them is in test/browser/solving/answer-lines.audit.test.ts. */
 import { describe, expect, test } from "vitest";
 import { readMutant } from "../../../app/course/mutants/read";
 import { steppedCase } from "../../../lib/course/grading/feedback/stepped-case";

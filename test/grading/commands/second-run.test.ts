@@ -122,7 +122,7 @@ test(
   { tags: "long" },
   async () => {
     const steps = fc.array(fc.tuple(fc.constantFrom(...moves), fc.nat(5)), { minLength: 3, maxLength: 6 });
-    await fc.assert(fc.asyncProperty(steps, play), { seed: 1, numRuns: Number(process.env["DISTLAB_TERMS"] ?? 3) });
+    await fc.assert(fc.asyncProperty(steps, play), { seed: 1, numRuns: Number(process.env["DISTLAB_RUNS"] ?? 3) });
   },
 );
 

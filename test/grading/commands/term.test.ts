@@ -272,7 +272,7 @@ test("the page, course, grade and the feedback agree on the instant and on who i
     expect(feedback.map((text) => text.includes("after the deadline"))).toEqual(isLate);
     expect(feedback[1]!.includes(`extended to ${minuteText(until)}`)).toBe(until > due);
   });
-  await fc.assert(property, { seed: 1, numRuns: Number(process.env["DISTLAB_TERMS"] ?? 10) });
+  await fc.assert(property, { seed: 1, numRuns: Number(process.env["DISTLAB_RUNS"] ?? 10) });
 });
 
 test.each(["Ada Brandt", "Brandt, Ada"])("an entry for %j, which mixes two names, leaves both open", async (name) => {

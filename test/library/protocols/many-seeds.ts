@@ -1,7 +1,7 @@
 /** The seeds with which each protocol runs under the adversary. */
 import { isSoak, seedsFor } from "../../search/search";
 
-const count = Number(process.env["DISTLAB_SEEDS"] ?? 25);
+const count = Number(process.env["DISTLAB_RUNS"] ?? 25);
 
 /** Seeds that have found a bug, by subject. Add each one that the soak run reports. */
 const regressionSeeds: Record<string, readonly number[]> = {

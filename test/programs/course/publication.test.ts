@@ -1,4 +1,4 @@
-/** What is out, as `publicationOf` decides it. test/grading/commands/withheld.test.ts searches what the commands write. */
+/** What is out, as `publicationOf` decides it. test/grading/commands/withheld.audit.test.ts searches what the commands write. */
 import { spawnSync } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";

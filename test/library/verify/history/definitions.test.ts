@@ -1,4 +1,4 @@
-/** Every history checker agrees with its definition on generated histories. `DISTLAB_HISTORIES=100000` tries more. */
+/** Every history checker agrees with its definition on generated histories. `DISTLAB_RUNS=100000` tries more. */
 import { describe, expect, test } from "vitest";
 import {
   checkCausal,
@@ -16,7 +16,7 @@ import { convergenceOutcome, isCausal, isLinearizable, isSequential, sessionOutc
 import type { Call, Outcome } from "./definitions";
 import { storeHistory } from "./store-histories";
 
-const fullCount = Number(process.env["DISTLAB_HISTORIES"] ?? 2000);
+const fullCount = Number(process.env["DISTLAB_RUNS"] ?? 2000);
 const limit = { timeout: 30 * fullCount };
 
 type Example = ReturnType<typeof storeHistory>;

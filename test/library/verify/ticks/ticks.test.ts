@@ -1,6 +1,6 @@
 /**
  * `explore` agrees with the oracle on generated protocols, over every pair of options, and reaches whatever a legal
- * simulation reaches. `DISTLAB_PROTOCOLS=5000` compares at least that many.
+ * simulation reaches. `DISTLAB_RUNS=5000` compares at least that many.
  */
 import { expect, test } from "vitest";
 import { always, canAlwaysReach, sometimes } from "../../../../lib/base/protocol";
@@ -58,7 +58,7 @@ const settings: readonly Setting[] = [
     duplicates: [0],
   }),
 ];
-const protocolsPerSetting = Math.ceil(Number(process.env["DISTLAB_PROTOCOLS"] ?? 1) / settings.length);
+const protocolsPerSetting = Math.ceil(Number(process.env["DISTLAB_RUNS"] ?? 1) / settings.length);
 /** The oracle gives up on larger systems, and a smaller protocol takes their place. */
 const statesMax = 600;
 

@@ -1,5 +1,0 @@
-/** The page's browser tests on a site in a sandboxed frame, where a browser keeps nothing. */
-// @module-tag release
-import { testPageAt } from "../support/page-tests";
-
-testPageAt("isolated");

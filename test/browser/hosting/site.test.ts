@@ -1,5 +1,0 @@
-/** The page's browser tests on a site of static files, which is in a folder of its server. */
-// @module-tag release
-import { testPageAt } from "../support/page-tests";
-
-testPageAt("site");

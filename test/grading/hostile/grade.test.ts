@@ -1,8 +1,0 @@
-/** Every hostile answer under `distlab grade`, whose submissions cannot be trusted. */
-// @module-tag release
-import { hostileAnswers } from "./answers";
-import { testHostileAnswers } from "./test-answers";
-
-const sample = ["lists without end", "an endless loop", "buffers without end"];
-
-testHostileAnswers("under grade", hostileAnswers, sample);

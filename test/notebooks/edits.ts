@@ -23,6 +23,7 @@ const here = (path: string): string => fileURLToPath(new URL(path, import.meta.u
 const joined = (text: unknown): string => [text ?? ""].flat().join("");
 
 export const editedNotebooks = readdirSync(here("edits")).map((file) => file.replace(/\.ts$/, ""));
+export const editedInGate = "q-canary";
 
 function textOf(outputs: readonly unknown[]): string {
   return (outputs as { text?: unknown; evalue?: string; data?: Record<string, unknown> }[])

@@ -1,15 +1,14 @@
 /** A notebook as GitHub shows it, which is with nbconvert 7: the lesson without its set-up, and no failing stub. */
 import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
-import { homedir } from "node:os";
+import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { homedir, tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseHTML } from "linkedom";
-import { describe, expect, test } from "vitest";
+import { beforeAll, describe, expect, test } from "vitest";
 import { exerciseOf } from "../../app/notebook/exercise";
 import { isFoldedCode } from "../../app/notebook/folding";
 import { readNotebook } from "../../app/notebook/notebook";
 import { needs } from "../support/needs";
-import { sampledIf } from "../support/sample";
 
 const folder = join(import.meta.dirname, "../../notebooks");
 /** Where install-nbconvert.sh puts it. */
@@ -28,15 +27,18 @@ const notebooks = [
   "q-canary",
 ];
 
-/** What the export shows, beside the ids of the code cells that the course's page leaves open and folds. */
-function exported(name: string, ...flags: readonly string[]) {
-  const path = join(folder, name);
-  const html = execFileSync(nbconvert, ["--to", "html", "--stdout", ...flags, path], {
-    encoding: "utf8",
-    maxBuffer: 2 ** 27,
-    stdio: "pipe",
-  });
-  const { document } = parseHTML(html);
+let pages: string;
+
+/** Writes the notebooks as HTML into `pages`, all with one start of nbconvert. */
+function convert(ids: readonly string[], ...flags: readonly string[]): void {
+  const paths = ids.map((id) => join(folder, `${id}.ipynb`));
+  execFileSync(nbconvert, ["--to", "html", "--output-dir", pages, ...flags, ...paths], { stdio: "pipe" });
+}
+
+/** What a converted notebook shows, beside the ids of the code cells that the course's page leaves open and folds. */
+function exported(name: string) {
+  const path = join(folder, `${name}.ipynb`);
+  const { document } = parseHTML(readFileSync(join(pages, `${name}.html`), "utf8"));
   const textOf = (id: string, part: string): string | undefined =>
     document.querySelector(`[id="cell-id=${id}"] ${part}`)?.textContent?.trim();
   const code = readNotebook(JSON.parse(readFileSync(path, "utf8"))).cells.filter(({ kind }) => kind === "code");
@@ -49,8 +51,14 @@ function exported(name: string, ...flags: readonly string[]) {
 }
 
 describe("nbconvert 7", needs("nbconvert 7, from test/notebooks/install-nbconvert.sh", existsSync(nbconvert)), () => {
-  for (const name of notebooks.map((id) => `${id}.ipynb`))
-    test(`shows ${name} without folded code or a failing stub`, sampledIf(/^(?:05|11|14)-/.test(name)), () => {
+  beforeAll(() => {
+    pages = mkdtempSync(join(tmpdir(), "distlab-still-pages-"));
+    convert(notebooks);
+    return () => rmSync(pages, { recursive: true });
+  });
+
+  for (const name of notebooks)
+    test(`shows ${name} without folded code or a failing stub`, () => {
       const { opening, shownIds, checkResults, code } = exported(name);
       expect(opening).toMatch(/^On GitHub .* npm start /);
       expect(shownIds).toEqual(code.filter((cell) => !isFoldedCode(cell)).map(({ id }) => id));
@@ -59,7 +67,8 @@ describe("nbconvert 7", needs("nbconvert 7, from test/notebooks/install-nbconver
 
   test("shows all the code with the flag that the manual gives", () => {
     const manual = readFileSync(join(folder, "../docs/running-notebooks.md"), "utf8");
-    const { shownIds, code } = exported("q-canary.ipynb", /jupyter nbconvert --to html (--\S+)/.exec(manual)![1]!);
+    convert(["q-conditional-write"], /jupyter nbconvert --to html (--\S+)/.exec(manual)![1]!);
+    const { shownIds, code } = exported("q-conditional-write");
     expect(code.some(isFoldedCode)).toBe(true);
     expect(shownIds).toEqual(code.map(({ id }) => id));
   });

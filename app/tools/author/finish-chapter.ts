@@ -10,10 +10,12 @@ import { contentsOf, contentsPath, isGeneratedContents } from "../../course/cont
 import { CourseReader, type ChapterInfo } from "../../course/read-contents";
 import { copiesFolder } from "../../course/folders";
 import { isTeachersChapter } from "../../course/notebook-ids";
+import { multilineText } from "../../notebook/canonical";
 import { importsOf } from "../../notebook/imports";
 import { withComputedFields } from "../../notebook/computed-fields";
 import { formatNotebook, parseNotebook, type Notebook } from "../../notebook/nbformat";
 import { readNotebook } from "../../notebook/notebook";
+import { tagsOf } from "../../notebook/run";
 import type { ChapterCopies } from "../../work/disk/chapter-copies";
 import { readDraft, saveDraft } from "./merge-edits";
 import { copyStub, examineExercise, exercisesOf, filesOf, formatFiles, withExercises } from "./exercises";
@@ -21,6 +23,7 @@ import { PassedSteps } from "./step-cache";
 import { generatedSpansOf, withSpans } from "./update-lesson-plans";
 import { relatedTestsOf, testProblems, testsOfExercise } from "./related-tests";
 import { sentencesWithRemovedNumbers } from "./stale-numbers";
+import { faultsOnStockTslab } from "./stock-tslab";
 import type { Findings, Workspace } from "./chapter-files";
 
 /** Checks a notebook and its exercises. The implementation is `findingsOnDisk` in test/notebooks/content/rules.ts. */
@@ -108,6 +111,21 @@ async function updateContents(workspace: Workspace): Promise<void> {
   if (backup !== null) workspace.say(`Wrote ${contentsPath}. The earlier text is in ${backup}`);
 }
 
+function stockTslabStep(notebook: Notebook, committed: Notebook | undefined): SlowStep {
+  const [cells = [], before] = [notebook, committed].map((one) =>
+    one?.cells
+      .filter((cell) => cell.cell_type === "code" && !tagsOf(cell).includes("raises-exception"))
+      .map((cell) => ({ id: String(cell["id"]), source: multilineText(cell.source) })),
+  );
+  const remedy = "Write that cell in a way that stock tslab can compile.";
+  return {
+    title: "that Jupyter's tslab compiles the cells",
+    inputs: cells,
+    isCommitted: isDeepStrictEqual(cells, before),
+    run: async () => ({ problems: faultsOnStockTslab(cells).map((fault) => `${fault}\n${remedy}`), warnings: [] }),
+  };
+}
+
 async function slowStepsOf(
   workspace: Workspace,
   notebook: Notebook,
@@ -141,7 +159,8 @@ async function slowStepsOf(
       },
     };
   });
-  return [...(await Promise.all(exerciseSteps)), ...testSteps];
+  const tslabSteps = isTeachersChapter(workspace.id) ? [] : [stockTslabStep(notebook, committed)];
+  return [...(await Promise.all(exerciseSteps)), ...tslabSteps, ...testSteps];
 }
 
 /** Runs the steps that are due. With `onlyLists`, it runs none, and returns their titles in `leftOut`. */

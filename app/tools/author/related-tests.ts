@@ -43,6 +43,12 @@ function declaredChecksOf(notebook: Notebook): unknown {
   );
 }
 
+/** One remedy for a test whose cases are divided between a file in the gate and one in the audit. */
+const inBothTiers = (test: string, remedy: string): TestRun["remedies"] => ({
+  [`${test}.gate.test.ts`]: remedy,
+  [`${test}.audit.test.ts`]: remedy,
+});
+
 const linksFromElsewhere: RelatedTests = {
   title: "the plans and the tour that lead into the chapters",
   isStyle: true,
@@ -87,26 +93,23 @@ export function relatedTestsOf({ id, has }: Workspace): readonly RelatedTests[] 
     ...(id === galleryId ? [gallery] : []),
     {
       ...ofCode,
-      title: "that Jupyter's tslab compiles the cells",
-      remedies: {
-        "test/notebooks/tslab/compiles.gate.test.ts": "Write that cell in a way that stock tslab can compile.",
-      },
-    },
-    {
-      ...ofCode,
       title: "the edits that the text invites",
       expectations: edits,
-      remedies: {
-        "test/notebooks/runs/invited-edits.audit.test.ts": `Make ${edits} say what the text now invites and promises.`,
-      },
+      remedies: inBothTiers(
+        "test/notebooks/runs/invited-edits",
+        `Make ${edits} say what the text now invites and promises.`,
+      ),
     },
     {
       ...ofCode,
       title: "the narrated run",
       expectations: story,
       remedies: {
-        "test/notebooks/narration/reader.gate.test.ts": `Correct the narrator (see docs/narration.md), or its edits in ${story}.`,
-        "test/notebooks/narration/true-sentences.gate.test.ts": `Correct the narrator, or its claims in ${story}.`,
+        ...inBothTiers(
+          "test/notebooks/narration/reader",
+          `Correct the narrator (see docs/narration.md), or its edits in ${story}.`,
+        ),
+        ...inBothTiers("test/notebooks/narration/true-sentences", `Correct the narrator, or its claims in ${story}.`),
       },
     },
     {
@@ -114,9 +117,10 @@ export function relatedTestsOf({ id, has }: Workspace): readonly RelatedTests[] 
       pattern: id,
       inputsOf: declaredChecksOf,
       expectations: `test/notebooks/widening/records/${id}.txt`,
-      remedies: {
-        "test/notebooks/widening/widening.audit.test.ts": `If the new result is right, record it: npm run widen -- ${id} --update`,
-      },
+      remedies: inBothTiers(
+        "test/notebooks/widening/widening",
+        `If the new result is right, record it: npm run widen -- ${id} --update`,
+      ),
     },
   ];
   // A teacher's chapter gets only the tests for which it has a file of expected results.

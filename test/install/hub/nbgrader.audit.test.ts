@@ -79,13 +79,13 @@ print(json.dumps({f"{g.student.id} {g.name}": [g.auto_score, g.needs_manual_grad
 /** Only letters and digits, so that HTML and plain text can be compared. */
 const letters = (text: string): string => text.replaceAll(/&#?\w+;|\W/g, "");
 
-describe("with nbgrader", { ...needs("the hub's programs", hasTools), timeout: 280_000 }, () => {
+describe("with nbgrader", needs("the hub's programs", hasTools), () => {
   const file = `${chapter}/${chapter}.ipynb`;
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), "distlab-nbgrader-"));
     await distlab("jupyter", "install", "--dir", join(folder, "data"));
     await distlab("nbgrader", ...ids.toSorted(), "--out", ".");
-  }, 120_000);
+  });
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
   test("exercises are in the chapter's order, and a title stands once", () => {

@@ -1,21 +1,11 @@
 /** What must work in an empty folder, whichever package manager has installed the course there. */
-import { mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
-import {
-  expectProgramRuns,
-  later,
-  packedCourse,
-  repository,
-  run,
-  snapshot,
-  solve,
-  start,
-  temporaryFolder,
-} from "./support";
+import { expectProgramRuns, packedCourse, repository, run, snapshot, solve, start, temporaryFolder } from "./support";
 
-const chapter = "05-two-generals";
-const exercise = `${chapter}/idempotent-receiver`;
+export const chapter = "05-two-generals";
+export const exercise = `${chapter}/idempotent-receiver`;
 
 /** How many chapters an installed course must list. */
 const chapterCount = readdirSync(join(repository, "notebooks")).filter((name) => /^\d\d-/.test(name)).length;
@@ -82,7 +72,7 @@ export function installed(manager: Manager): () => Installed {
   return () => ({ manager, folder, tarball, course, fresh, distlab });
 }
 
-function expectRightAnswer({ distlab }: Pick<Installed, "distlab">): void {
+export function expectRightAnswer({ distlab }: Pick<Installed, "distlab">): void {
   const { exercises } = JSON.parse(distlab("check", exercise, "--json")) as { exercises: Checked[] };
   expect(exercises).toMatchObject([{ score: 11 }]);
 }
@@ -132,27 +122,4 @@ export function testCommands(there: () => Installed): void {
   });
 
   test("a program of the learner's own finds the library and its types", () => expectProgramRuns(there().folder));
-}
-
-export function testUpdate({ install }: Manager, there: () => Installed): void {
-  test("an update leaves an answer and a chapter that was run as they were", { tags: "release" }, async () => {
-    const { folder, tarball, course, fresh, distlab } = there();
-    const server = await start(folder, process.execPath, join(course, "app/bin/distlab.mjs"));
-    const path = `/api/contents/notebooks/${chapter}.ipynb`;
-    const asked = await server.ask("GET", `${path}?content=1`);
-    const { content } = (await asked.json()) as { content: { cells: { cell_type: string; source: string }[] } };
-    content.cells.find(({ cell_type }) => cell_type === "code")!.source += "\n// Mine.";
-    const saved = await server.ask("PUT", path, { type: "notebook", format: "json", content });
-    server.stop();
-    expect(saved.status).toBe(200);
-    const mine = [solve(folder, exercise), join(folder, ".distlab/notebooks", `${chapter}.ipynb`)];
-    const texts = mine.map((file) => readFileSync(file, "utf8"));
-    // Nothing was written where the next installation replaces everything.
-    expect(snapshot(course)).toEqual(fresh);
-
-    install(folder, later(tarball, chapter, exercise));
-    expect(distlab("--version")).toBe("99.0.0\n");
-    expectRightAnswer(there());
-    expect(mine.map((file) => readFileSync(file, "utf8"))).toEqual(texts);
-  });
 }

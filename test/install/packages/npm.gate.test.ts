@@ -1,6 +1,4 @@
-/** The course as a package that npm installs, and installs again. */
-import { installed, npm, testCommands, testUpdate } from "./installed";
+/** The course as a package that npm installs. */
+import { installed, npm, testCommands } from "./installed";
 
-const there = installed(npm);
-testCommands(there);
-testUpdate(npm, there);
+testCommands(installed(npm));

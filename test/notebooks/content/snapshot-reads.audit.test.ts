@@ -164,7 +164,7 @@ const casts = {
   ],
 } satisfies Record<string, readonly Clerk[]>;
 
-test.each(Object.entries(casts))("the design holds with %s", { timeout: 300_000 }, (_name, clerks) => {
+test.each(Object.entries(casts))("the design holds with %s", (_name, clerks) => {
   const { counterexample, holds, complete, remarks } = search(clerks);
   expect(counterexample?.property).toBeUndefined();
   expect({ holds, complete, remarks }).toEqual({ holds: true, complete: true, remarks: [] });
@@ -205,6 +205,6 @@ test.each<[string, keyof typeof casts, () => Changes]>([
     () => ({ pay: unlockBeforePause, tellersClock: clockWith(1, 0) }),
   ],
   ["clocks are three times worse than they report", "two audits in a row", () => ({ worseBy: 3 })],
-])("an audit is wrong if %s", { timeout: 300_000 }, (_rule, cast, changes) => {
+])("an audit is wrong if %s", (_rule, cast, changes) => {
   expect(search(casts[cast], changes()).counterexample?.property).toBe("linearizable");
 });

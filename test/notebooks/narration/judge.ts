@@ -1,11 +1,12 @@
 /** Tells runs with random faults, and has the oracle judge each sentence, and altered copies of it. */
-import { crash, createRandom, drop, narrate, partition, pause } from "distlab";
+import { crash, createRandom, drop, narrate, partition, pause, simulate } from "distlab";
 import type { Fault, Narrator, Run } from "distlab";
+import { expect } from "vitest";
 import type { Story } from "./chapters";
 import { isTrue, observe, sharedClaims } from "./oracle";
 
 /** A run's options with other faults. Odd seeds also get a slow network that loses and duplicates messages. */
-export function withRandomFaults({ options, nodes, trace, endedAtMs }: Run, seed: number): Run["options"] {
+function withRandomFaults({ options, nodes, trace, endedAtMs }: Run, seed: number): Run["options"] {
   const random = createRandom(seed, "faults of a story");
   const pick = <Item>(items: readonly Item[]): Item => items[random.index(items.length)]!;
   const sends = trace.events.filter((event) => event.kind === "send");
@@ -37,6 +38,9 @@ export function withRandomFaults({ options, nodes, trace, endedAtMs }: Run, seed
   };
 }
 
+export const faultyRuns = (run: Run, count: number, vary?: Story["vary"]): Run[] =>
+  Array.from({ length: count }, (_, seed) => simulate({ ...withRandomFaults(run, seed), ...vary?.(seed) }));
+
 /** Copies of a text in which one number, one name or one word is wrong. */
 function alterationsOf(text: string, names: readonly string[], opposites: Story["opposites"]): string[] {
   const swaps = new Map([
@@ -50,12 +54,11 @@ function alterationsOf(text: string, names: readonly string[], opposites: Story[
 }
 
 /** `believed` are the altered sentences that the oracle has accepted. Some of those are still true. */
-export function judge(run: Run, narrator: Narrator, { claims: own, opposites }: Pick<Story, "claims" | "opposites">) {
+function judge(run: Run, narrator: Narrator, { claims: own, opposites }: Pick<Story, "claims" | "opposites">) {
   const { sentences, stops, errors, end } = narrate(run, narrator);
   const seenAt = observe(run, narrator.names ?? {}, new Map(end.sent().map((one) => [one.id, end.label(one)])));
   const claims = [...own, ...sharedClaims];
   const result = {
-    sentences: sentences.length,
     wrong: errors.map((error) => `seed ${run.seed}: ${Object(error).stack}`),
     altered: 0,
     believed: [] as string[],
@@ -73,4 +76,13 @@ export function judge(run: Run, narrator: Narrator, { claims: own, opposites }: 
   }
   narrator.challenge?.isMet(end);
   return result;
+}
+
+/** Every sentence is true, and the oracle rejects nearly all altered ones. */
+export function expectTruth(story: Story, runs: readonly Run[], narrator: Narrator): void {
+  const results = runs.map((run) => judge(run, narrator, story));
+  expect(results.flatMap(({ wrong }) => wrong).slice(0, 12)).toEqual([]);
+  const believed = results.flatMap((result) => result.believed);
+  const altered = results.reduce((total, result) => total + result.altered, 0);
+  expect(believed.length / altered, [...new Set(believed)].slice(0, 12).join("\n")).toBeLessThan(0.05);
 }

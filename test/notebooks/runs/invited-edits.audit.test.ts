@@ -1,7 +1,5 @@
 /** Every edit that a text invites gives the result that the text promises. */
 import { test } from "vitest";
-import { sampledIf } from "../../support/sample";
-import { editedNotebooks, makeEdits } from "../edits";
+import { editedInGate, editedNotebooks, makeEdits } from "../edits";
 
-for (const name of editedNotebooks)
-  test.concurrent(name, sampledIf(name.startsWith("q-canary")), () => makeEdits(name));
+for (const name of editedNotebooks) if (name !== editedInGate) test.concurrent(name, () => makeEdits(name));

@@ -4,14 +4,14 @@ import { basename, join } from "node:path";
 import { expect, test } from "vitest";
 import { allNotebooks } from "../../../app/cli/run/notebooks";
 import { courseRoot } from "../../../app/course/paths";
-import { runChapters } from "../runs/run-chapters";
-import { sampleNotebooks } from "../../programs/jupyter/sample";
+import { runDistlab } from "../runs/run-distlab";
 import { useJupyter } from "../../programs/jupyter/support";
 
 const notebooks = join(courseRoot(), "notebooks");
 const jupyter = useJupyter();
 
-test.each(sampleNotebooks.map((name) => `${name}.ipynb`))("%s runs in Jupyter", async (name) => {
+// Together they have charts, players, tables, sliders, choices, predictions and checks.
+test.concurrent.each(["01-why-distribute.ipynb", "14-raft-election.ipynb"])("%s runs in Jupyter", async (name) => {
   // A copy, so that the source stays as it is.
   const copy = join(jupyter.folder, name);
   copyFileSync(join(notebooks, name), copy);
@@ -25,7 +25,7 @@ test.each(sampleNotebooks.map((name) => `${name}.ipynb`))("%s runs in Jupyter", 
 
 const names = allNotebooks(courseRoot()).map((path) => basename(path, ".ipynb"));
 
-test.each(names)("on stock tslab %s shows the same drawings and text", (name) => {
-  const { status, text } = runChapters(name, "--check", "--kernel", "stock");
-  expect(status, text).toBe(0);
+test.concurrent.each(names)("on stock tslab %s shows the same drawings and text", async (name) => {
+  const { isOk, text } = await runDistlab("run", name, "--check", "--kernel", "stock");
+  expect(isOk, text).toBe(true);
 });

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { gone } from "../../support/processes";
 import { runner, useJupyter } from "../../programs/jupyter/support";
-import type { ExecutedCell } from "../../programs/jupyter/support";
+import { kinds, text } from "./executed-cell";
 
 const jupyter = useJupyter();
 
@@ -17,10 +17,6 @@ async function eventually<X>(ask: () => X): Promise<X> {
     await new Promise((resolve) => setTimeout(resolve, 50));
   }
 }
-
-const text = ({ outputs }: ExecutedCell) =>
-  outputs.map((output) => (output.output_type === "stream" ? output.text : "")).join("");
-const kinds = ({ outputs }: ExecutedCell) => outputs.map((output) => output.output_type);
 
 test("Jupyter lists the kernel under the name that notebooks ask for", async () => {
   const listed = JSON.parse(await jupyter.command("jupyter_client.kernelspecapp", "list", "--json")) as {
@@ -34,31 +30,6 @@ test("Jupyter lists the kernel under the name that notebooks ask for", async () 
 });
 
 describe("nbclient", () => {
-  test("executes a notebook from any folder, and gets every kind of output", { tags: "sample" }, async () => {
-    const path = jupyter.write(
-      "outputs.ipynb",
-      'import * as distlab from "distlab";\nconst loaded = typeof distlab;',
-      'console.log(loaded);\nconsole.error("note");',
-      "await Promise.resolve({ n: [1, 2] })",
-      'import { display } from "tslab";\ndisplay.svg("<svg/>");',
-      '({ toMimeBundle: () => ({ "text/plain": "a chart", "image/svg+xml": "<svg/>" }) })',
-    );
-    const { cells, replies, raised } = await jupyter.execute(path);
-    expect(raised).toBeNull();
-    expect(replies).toEqual(["ok", "ok", "ok", "ok", "ok"]);
-    expect(cells.map(({ executionCount }) => executionCount)).toEqual([1, 2, 3, 4, 5]);
-    expect(cells.map(kinds)).toEqual([
-      [],
-      ["stream", "stream"],
-      ["execute_result"],
-      ["display_data"],
-      ["execute_result"],
-    ]);
-    expect(text(cells[1]!)).toBe("object\nnote\n");
-    expect(cells[2]!.outputs[0]).toMatchObject({ data: { "text/plain": "{ n: [ 1, 2 ] }" } });
-    expect(cells[4]!.outputs[0]).toMatchObject({ data: { "text/plain": "a chart", "image/svg+xml": "<svg/>" } });
-  });
-
   test("stops at the first cell that fails, and says why", async () => {
     const path = jupyter.write("stops.ipynb", "1", 'throw new RangeError("out of range")', "2");
     const { cells, raised, replies } = await jupyter.execute(path);

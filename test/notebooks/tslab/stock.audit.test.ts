@@ -49,7 +49,7 @@ describe("stock tslab", () => {
     clearInterval(again);
   });
 
-  test("answers after a slow start, in which the client's questions have piled up", { timeout: 120_000 }, async () => {
+  test("answers after a slow start, in which the client's questions have piled up", async () => {
     const NODE_OPTIONS = `--require ${JSON.stringify(join(import.meta.dirname, "../../programs/kernel/late-start.cjs"))}`;
     const late = await KernelClient.start({ kernel: "stock", env: { NODE_OPTIONS } });
     onTestFinished(() => late.shutdown());

@@ -130,7 +130,7 @@ export function relatedTestsOf({ id, has }: Workspace): readonly RelatedTests[] 
 export const testsOfExercise = (id: string): TestRun => ({
   pattern: `${id}(?![\\w-])`,
   remedies: {
-    "test/grading/answers/exercises.test.ts": `Correct test/exercises/${id}.checks.ts or test/mutants/${id}.md.`,
+    "test/grading/answers/exercises.gate.test.ts": `Correct test/exercises/${id}.checks.ts or test/mutants/${id}.md.`,
   },
 });
 

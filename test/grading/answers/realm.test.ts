@@ -76,7 +76,7 @@ describe("what crosses", () => {
     ]);
   });
 
-  it("an answer may be called a hundred thousand times", { timeout: 20_000 }, async () => {
+  it("an answer may be called a hundred thousand times", async () => {
     const given = await answer("export const add = (a: number, b: number) => a + b;");
     const sum = withTimeLimit(15_000, () => {
       let all = 0;

@@ -10,41 +10,41 @@ const answer = join(root, "exercises", "01-why-distribute", "not-written.ts");
 const said = async (text: string): Promise<readonly string[]> =>
   (await grading.diagnose(root, answer, text)).map(({ line, message }) => `${line}: ${message}`);
 
-test("an answer that prints is not told that there is no console", { timeout: 60_000 }, async () => {
+test("an answer that prints is not told that there is no console", async () => {
   expect(await said('console.log("so far", 1);\nconsole.table([1]);\nexport {};\n')).toEqual([]);
 });
 
-test("an answer may copy with structuredClone", { timeout: 60_000 }, async () => {
+test("an answer may copy with structuredClone", async () => {
   expect(await said("export const n: number = structuredClone({ n: 1 }).n;\n")).toEqual([]);
 });
 
-test("what a learner's editor accepts is no error", { timeout: 60_000 }, async () => {
+test("what a learner's editor accepts is no error", async () => {
   const text = `export const found = (given: readonly (number | undefined)[]): readonly number[] =>
   given.filter((one) => one !== undefined).toSorted();\n`;
   expect(await said(text)).toEqual([]);
   expect(await said(text.replace(".toSorted()", "").replace("!== undefined", "!== 1"))).toHaveLength(1);
 });
 
-test("an answer may group, and use iterator helpers and set operations", { timeout: 60_000 }, async () => {
+test("an answer may group, and use iterator helpers and set operations", async () => {
   const text = "export const odd = Object.groupBy(new Set([1]).union(new Set([2])).keys().drop(1), (n) => n % 2)[1];\n";
   expect(await said(text)).toEqual([]);
 });
 
-test("an answer may index a list or a record as the chapters do", { timeout: 60_000 }, async () => {
+test("an answer may index a list or a record as the chapters do", async () => {
   const text = `export const has = (log: { term: number }[], match: Record<string, number>, n: number) =>
   log[n - 1].term === 2 && match["B"] >= n;\n`;
   expect(await said(text)).toEqual([]);
   expect(await said(text.replace("[n - 1]", ".at(-1)"))).toEqual(["2: Object is possibly 'undefined'."]);
 });
 
-test("an answer that asks for what it is not given is told so", { timeout: 60_000 }, async () => {
+test("an answer that asks for what it is not given is told so", async () => {
   const found = await said("export const home = process.env;\nconsole.shout();\n");
   expect(found).toHaveLength(2);
   expect(found[0]).toMatch(/^1: Cannot find name 'process'/);
   expect(found[1]).toMatch(/^2: Property 'shout' does not exist/);
 });
 
-describe("a forgotten yield*", { timeout: 60_000 }, () => {
+describe("a forgotten yield*", () => {
   const inMain = (body: string): string => `import type { SequentialNode, Steps } from "distlab";
 declare const [node, ids, kept]: [SequentialNode, number[], Steps[]];
 declare function isAllowed(id?: number): Steps<boolean>;
@@ -94,7 +94,7 @@ return 0;
   });
 });
 
-describe("a character that looks like code", { timeout: 60_000 }, () => {
+describe("a character that looks like code", () => {
   test.each([
     ["“Reply”", 'the typographic quote “ (U+201C) is not allowed in code; write " instead'],
     ['"Reply”', 'the typographic quote ” (U+201D) is not allowed in code; write " instead'],

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { killedAndResumed } from "../class/killed";
 
-test("after kill -9, the rest of a class is graded", { timeout: 240_000 }, async () => {
+test("after kill -9, the rest of a class is graded", async () => {
   const { expected, scores, perfect, finishedBefore, judgedTwice } = await killedAndResumed(8, 3);
   expect(scores).toEqual(expected);
   expect(perfect).toBe(6);

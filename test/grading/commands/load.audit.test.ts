@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { gradedUnderLoad } from "../class/under-load";
 
-test("a small batch gets the same reports alone and beside busy processes", { timeout: 240_000 }, async () => {
+test("a small batch gets the same reports alone and beside busy processes", async () => {
   const batch = { exercises: ["05-two-generals/find-disagreement"], mutants: 1 };
   const alone = await gradedUnderLoad({ ...batch, busy: 0 });
   expect(alone).toHaveLength(3);

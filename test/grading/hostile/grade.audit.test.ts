@@ -1,7 +1,8 @@
-/** Every hostile answer under `distlab grade`, whose submissions cannot be trusted. */
+/** Every other hostile answer under `distlab grade`. */
 import { hostileAnswers } from "./answers";
-import { testHostileAnswers } from "./test-answers";
+import { isInGate, testHostileAnswers } from "./test-answers";
 
-const sample = ["lists without end", "an endless loop", "buffers without end"];
-
-testHostileAnswers("under grade", hostileAnswers, sample);
+testHostileAnswers(
+  "under grade",
+  hostileAnswers.filter((answer) => !isInGate(answer)),
+);

@@ -2,7 +2,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { sampledIf } from "../../support/sample";
 import { exerciseId, type HostileAnswer } from "./answers";
 import { places, type Place } from "./places";
 
@@ -10,12 +9,12 @@ const solution = readFileSync(join(import.meta.dirname, "../../../solutions", `$
 /** As a cell has it. */
 const right = solution.replace("export function", "function");
 
-/** Registers the tests for one of the places where answers are checked. Those named in `sample` run for each change. */
-export function testHostileAnswers(
-  placeName: string,
-  answers: readonly HostileAnswer[],
-  sample: readonly string[] = [],
-): void {
+/** The answers that the gate tries under `distlab grade`. */
+export const isInGate = ({ name }: HostileAnswer): boolean =>
+  ["lists without end", "an endless loop", "buffers without end"].includes(name);
+
+/** Registers the tests for one of the places where answers are checked. */
+export function testHostileAnswers(placeName: string, answers: readonly HostileAnswer[]): void {
   let place: Place;
   beforeAll(async () => {
     place = await places[placeName]!();
@@ -23,7 +22,7 @@ export function testHostileAnswers(
   afterAll(() => place.close());
 
   for (const { name, source, told } of answers)
-    test(name, sampledIf(sample.includes(name)), async () => {
+    test(name, async () => {
       expect(await place.told(source)).toMatch(told);
       expect(await place.told(right)).toMatch(/as expected|11 of 11/);
     });

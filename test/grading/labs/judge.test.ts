@@ -125,7 +125,7 @@ describe("long faults", () => {
   });
 
   for (const ms of [3000, 60_000, 7_200_000])
-    test(`outlast a timeout of ${ms} ms, and the report shows it`, { tags: ms < 7_200_000 ? ["long"] : [] }, () => {
+    test(`outlast a timeout of ${ms} ms, and the report shows it`, () => {
       const refund = (node: SequentialNode) => node.within(ms, pay(node));
       expect(judged({}, serving(refund)).passed).toBe(true);
       const text = textOf(underLongFaults(refund));
@@ -135,7 +135,7 @@ describe("long faults", () => {
       expect(text).toMatch(/Found by: a refund: when A sends pay to bank, /);
     });
 
-  test("outlast thirty tries", { tags: "long" }, () => {
+  test("outlast thirty tries", () => {
     const { message } = underLongFaults(function* (node) {
       for (let tries = 0; tries < 30 && (yield* node.within(300, pay(node), "late")) === "late"; tries++);
     });
@@ -174,7 +174,7 @@ describe("long faults", () => {
     expect(underLongFaults(pay).note ?? "").not.toContain("long faults");
   });
 
-  test("show a server that is still waiting at the deadline as such", { tags: "long" }, () => {
+  test("show a server that is still waiting at the deadline as such", () => {
     const patient = serving(function* (node) {
       while ((yield* node.within(300, pay(node), "late")) === "late") yield* node.sleep(100_000_000);
     });
@@ -189,7 +189,7 @@ describe("long faults", () => {
   });
 });
 
-describe("a report", { tags: "long" }, () => {
+describe("a report", () => {
   test("names a reply by its result, and shows the last of several requests", () => {
     const bank = service({ state: { keys: [] }, durable: false, requests: { pay: () => "refused" } });
     const fiveTries = serving(function* (node) {

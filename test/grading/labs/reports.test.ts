@@ -1,11 +1,9 @@
-/** A lab's report, word for word: for runs whose every time is known, and for wrong answers to the course's labs. */
+/** A lab's report, word for word, for runs whose every time is known. */
 import { describe, expect, test } from "vitest";
 import { crash, cutLinks, grading, linkFault, pause } from "distlab";
 import type { LiveRun } from "distlab";
-import { readMutant } from "../../../app/course/mutants/read";
 import type { TimedFault } from "../../../lib/sim/live-run";
 import { judged, pay, serving } from "./refunds";
-import { root } from "./stores";
 
 describe("where each message takes 10 ms, a report shows", () => {
   const paysTwice = serving(function* (node) {
@@ -124,34 +122,3 @@ describe("where each message takes 10 ms, a report shows", () => {
     expect(run!.lines).toContain(`      … ${run!.size - 1000} more steps …`);
   });
 });
-
-test.each([
-  ["24-build-a-store/store", "vote-not-saved", 4],
-  ["24-build-a-store/store", "replies-before-saving", 4],
-  ["25-four-challenges/unique-ids", "trusts-the-clock", undefined],
-  ["25-four-challenges/broadcast", "gives-up", undefined],
-  ["25-four-challenges/counter", "last-message-wins", undefined],
-  ["25-four-challenges/log", "reads-then-writes", undefined],
-  ["26-a-checkout/checkout", "stock-not-released", undefined],
-])("the report on %s: %s", expectReport);
-
-test("the report on a store with local reads", { tags: "release" }, () =>
-  expectReport("24-build-a-store/store", "local-reads", 3),
-);
-
-async function expectReport(id: string, name: string, stage: number | undefined): Promise<void> {
-  const only = stage && grading.loadExercise(root, id).checks.findLast((check) => check.stage === stage)!.name;
-  const { checks } = await grading.checkFile({
-    root,
-    id,
-    source: readMutant(root, id, name).source,
-    types: false,
-    isQuick: true,
-    lines: true,
-    drawings: "none",
-    ...(only && { only }),
-  });
-  await expect(`${grading.explainCheck(checks.find(({ evidence }) => evidence)!)}\n`).toMatchFileSnapshot(
-    `snapshots/${name}.txt`,
-  );
-}

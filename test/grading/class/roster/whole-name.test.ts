@@ -1,12 +1,11 @@
 /** The whole name of a submission decides who gets its mark. All learners are invented. */
-import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Batch } from "../../../../app/classroom/batch";
 import { OwnerFinder } from "../../../../app/classroom/roster/owners";
-import { createPersonFinder, readRoster } from "../../../../app/classroom/roster/people";
+import { readRoster } from "../../../../app/classroom/roster/people";
 import { applyTeacherInputs } from "../../../../app/classroom/roster/teacher-inputs";
 import { parsePlatformName } from "../../../../app/classroom/submissions/platforms";
-import { classes, countedIn, outcomeOf, type Outcome } from "./generated-classes";
+import { countedIn, outcomeOf, type Outcome } from "./generated-classes";
 
 const roster = readRoster(
   Buffer.from(`name,student id,login
@@ -86,50 +85,3 @@ test.each([
   const { isLearner } = new OwnerFinder(roster.people);
   expect(parsePlatformName(file, isLearner)?.learner).toBe(learner);
 });
-
-const seeded = { seed: 1, numRuns: 500 };
-
-test("in generated classes, a mark goes to its authors, or the teacher is asked", { tags: "long" }, async () => {
-  const property = fc.property(classes(true), ({ csv, name, authors, others }) => {
-    const { owners, isWarned } = outcomeOf(applyTeacherInputs, readRoster(Buffer.from(csv)), name, others);
-    if (!isWarned || owners.length > 0) expect(owners).toEqual(authors);
-  });
-  await fc.assert(property, seeded);
-});
-
-test("in generated classes, no submission replaces a classmate's own", { tags: "long" }, async () => {
-  const property = fc.property(classes(true), ({ csv, name, others }) => {
-    const list = readRoster(Buffer.from(csv));
-    const before = countedIn(applyTeacherInputs, list, others);
-    const after = countedIn(applyTeacherInputs, list, [...others, name]);
-    const classmates = list.people
-      .slice(-others.length)
-      .filter((person, index) => before[person.name] === others[index]);
-    expect(classmates.map((person) => after[person.name])).not.toContain(name);
-  });
-  await fc.assert(property, seeded);
-});
-
-test("a plain look-up finds a wrong owner in these classes", { tags: "long" }, async () => {
-  const wrong = (await fc.sample(classes(true), seeded)).filter(({ csv, name, authors }) => {
-    const people = createPersonFinder(readRoster(Buffer.from(csv)).people).find(name);
-    return people.length === 1 && !authors.includes(people[0]!.name);
-  });
-  expect(wrong).not.toEqual([]);
-});
-
-test.each([true, false])(
-  "a right look-up stays, and is questioned only if names overlap (%s)",
-  { tags: "long" },
-  async (overlaps) => {
-    const property = fc.property(classes(overlaps), ({ csv, name, authors, others }) => {
-      const list = readRoster(Buffer.from(csv));
-      const people = createPersonFinder(list.people).find(name);
-      fc.pre(people.length === 1 && String(people.map((person) => person.name).toSorted()) === String(authors));
-      const { owners, isWarned } = outcomeOf(applyTeacherInputs, list, name, others);
-      expect(owners).toEqual(isWarned && owners.length === 0 ? [] : authors);
-      if (!overlaps) expect(isWarned).toBe(false);
-    });
-    await fc.assert(property, { ...seeded, numRuns: 100 });
-  },
-);

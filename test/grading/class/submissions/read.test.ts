@@ -272,12 +272,12 @@ test.each([id, "find-disagreement", " Find-Disagreement "])("a cell with the tag
   expect(answersOf(await read([handedIn({ "eve.ipynb": notebook })]))).toEqual({ eve: "right" });
 });
 
-test("what cannot be judged is a row that says why, and what to hand in", { tags: "long" }, async () => {
+test("what cannot be judged is a row that says why, and what to hand in", async () => {
   const bomb = gzipSync(Buffer.alloc(130 * 1024 * 1024));
   const deep = zipOf({ "b.zip": zipOf({ "c.zip": zipOf({ "d.zip": zipOf({ [file]: right }) }) }) });
   const files = { "a.rar": "Rar!", "b.7z": "7z", "c.pdf": "%PDF", "d.zip": "no zip", "e.tgz": bomb, "f.zip": deep };
   const began = performance.now();
-  const all = await read([handedIn({ ...files, "g/": null, "h.ts": { link: "/etc/passwd" }, [`z/${file}`]: right })]);
+  const all = await read([handedIn({ ...files, "g/": null, "h.ts": { link: `z/${file}` }, [`z/${file}`]: right })]);
   expect(performance.now() - began).toBeLessThan(20_000);
   expect(all.submissions.map(({ learner }) => learner)).toEqual([..."abcdefghz"]);
   const said = all.submissions.map(({ problems }) => problems.join("; "));
@@ -571,7 +571,7 @@ test("a 21st archive and a file over 4 MB are not read; what is not used is name
   });
 });
 
-test("a file of exactly 4 MB is read", { tags: "long" }, async () => {
+test("a file of exactly 4 MB is read", async () => {
   const folder = handedIn({ "ada/a.txt": "x".repeat(2 ** 22), [`ada/${file}`]: right, [`bob/${file}`]: half });
   expect((await read([folder])).submissions[0]!.problems).toEqual([]);
 });

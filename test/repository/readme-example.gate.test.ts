@@ -1,4 +1,4 @@
-/** The README agrees with what it quotes of chapter 02. test/programs/cli/newcomer.test.ts runs its program. */
+/** The README agrees with what it quotes of chapter 02. test/programs/cli/newcomer.gate.test.ts runs its program. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

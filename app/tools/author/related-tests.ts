@@ -54,9 +54,9 @@ const linksFromElsewhere: RelatedTests = {
   isStyle: true,
   inputsOf: ({ cells, metadata }) => [metadata, sourcesOf(cells), cells.map((cell) => cell.metadata)],
   remedies: {
-    "test/programs/page/plans.test.ts":
+    "test/programs/page/plans.gate.test.ts":
       "Correct the plan in docs/instructor.md, and its notes in app/page/model/lesson-plans.ts. The weeks come from app/course/plan/twelve-weeks.json. To recompute their table and the README's hours, run: npx vitest run page/plans -u",
-    "test/programs/course/evening-tour.test.ts": "Correct the stop's place in app/course/evening-tour.ts.",
+    "test/programs/course/evening-tour.gate.test.ts": "Correct the stop's place in app/course/evening-tour.ts.",
     "test/repository/docs-other-texts.gate.test.ts":
       "Write the section's present heading into docs/other-texts.md, with a † if it is folded.",
   },
@@ -67,9 +67,9 @@ const search: RelatedTests = {
   isStyle: true,
   inputsOf: linksFromElsewhere.inputsOf,
   remedies: {
-    "test/programs/course/short-answers.test.ts":
+    "test/programs/course/short-answers.gate.test.ts":
       "Reword the question under asked in the header, so that no other page answers it better.",
-    "test/programs/page/search.test.ts":
+    "test/programs/page/search.gate.test.ts":
       "Keep the term that readers search for, and give an exercise's heading the title of its stub.",
   },
 };

@@ -48,9 +48,11 @@ function buildTargetOf({ moduleId, project }: TestSpecification): string {
   const path = withSlashes(relative(join(root, "test"), moduleId));
   if (/^library\/(?!lines|interface)/.test(path)) return importsSource(project.name) ? "charts" : "library";
   if (/^grading\/class\/(?:portable|handed-out)/.test(path)) return "all";
+  // `npm test` never waits for the page's build.
   const needsNoPage =
+    /^programs\/[^.]*\.test\.ts$/.test(path) ||
     /^(?:library|smoke|repository|notebooks|grading\/(?:answers|class|labs))\//.test(path) ||
-    /^programs\/(?:real|kernel|cluster|etcd|notebook|work|page|site\/reader|server\/copies|cli\/import|course\/(?:evening-tour|short-answers))\b/.test(
+    /^programs\/(?:real|kernel|cluster|etcd|notebook|work|page|site\/reader|cli\/import|course\/(?:evening-tour|short-answers))\b/.test(
       path,
     );
   return needsNoPage ? "commands" : "all";

@@ -268,7 +268,7 @@ describe("on a site", () => {
   });
 });
 
-/** test/programs/page/state/views-agree.test.ts plays many more of these sequences, with every form of exercise. */
+/** test/programs/page/state/views-agree.gate.test.ts plays many more of these sequences, with every form of exercise. */
 async function expectViewsToAgree(seed: number, site?: string): Promise<void> {
   const origin = site ?? server.origin;
   const page = site

@@ -1,6 +1,4 @@
-/** The command line as a whole: help, wrong usage, exit codes, colours, and how little `--help` loads. */
-import { fileURLToPath } from "node:url";
-import { build } from "esbuild";
+/** The command line as a whole: help, wrong usage, exit codes and colours. */
 import { describe, expect, test } from "vitest";
 import { commands } from "../../../app/cli/commands";
 import { CommandError } from "../../../app/cli/errors";
@@ -118,31 +116,4 @@ describe("the nearest word", () => {
   ])("to %s is %s", (typed, meant) => {
     expect(nearest(typed, words)).toBe(meant);
   });
-});
-
-test("the overview loads commander and nothing else; a command's own packages wait until it is called", async () => {
-  const entry = fileURLToPath(new URL("../../../app/cli/main.ts", import.meta.url));
-  const built = await build({
-    entryPoints: [entry],
-    outdir: "unused",
-    bundle: true,
-    splitting: true,
-    write: false,
-    metafile: true,
-    platform: "node",
-    format: "esm",
-    packages: "external",
-  });
-  const { outputs } = built.metafile;
-  const loaded = new Set<string>();
-  const visit = (path: string): void => {
-    for (const { path: to, kind, external } of outputs[path]!.imports) {
-      if (kind !== "import-statement" || loaded.has(to)) continue;
-      loaded.add(to);
-      if (external !== true) visit(to);
-    }
-  };
-  const main = Object.keys(outputs).find((path) => outputs[path]!.entryPoint?.endsWith("cli/main.ts"));
-  visit(main!);
-  expect([...loaded].filter((name) => !name.startsWith("node:") && !name.startsWith("unused"))).toEqual(["commander"]);
 });

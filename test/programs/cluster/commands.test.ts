@@ -56,3 +56,13 @@ test("the help tells of every command, by the word that it begins with", () => {
   const told = commandHelp.split("\n").map((line) => line.split(" ")[0]);
   expect(told).toEqual(expect.arrayContaining([...words, "check", "quit"]));
 });
+
+test("a value keeps its spaces, and a # inside quotes begins no comment", () => {
+  expect(parseCommand("put x a  b # why")).toEqual({
+    kind: "request",
+    operation: { kind: "put", key: "x", value: "a  b" },
+  });
+  expect(parseCommand('send A "#1" # why')).toEqual({ kind: "send", node: "A", message: "#1" });
+  expect(() => parseCommand("send A {kind: Ping}")).toThrow("a message in JSON");
+  expect(() => parseCommand("put x")).toThrow("put takes a key and a value");
+});

@@ -1,9 +1,7 @@
 /** What is out, as `publicationOf` decides it. test/grading/commands/withheld.audit.test.ts searches what the commands write. */
-import { spawnSync } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { handoutContentsOf } from "../../../app/classroom/portable/handout-contents";
 import { codeVersionsOf, releasedCode, type ReleaseRecords } from "../../../app/course/earlier-chapter-versions";
 import { findableAnswerWarnings, readFindableAnswers } from "../../../app/course/plan/findable-answers";
 import { learnersPlanFile } from "../../../app/course/plan/format-plan-file";
@@ -13,7 +11,6 @@ import { earlyReleaseWarnings, releasesOf } from "../../../app/course/plan/relea
 import twelveWeeks from "../../../app/course/plan/twelve-weeks.json";
 import { chapterIncludedBy } from "../../../app/course/published-files";
 import { publishedRecordsOf } from "../../../app/course/published-records";
-import { readPublication } from "../../../app/course/read-publication";
 import { solutionInFile } from "../../../app/course/released-solutions";
 import { readNotebook } from "../../../app/notebook/notebook";
 
@@ -215,14 +212,3 @@ describe("the records", () => {
     expect(versionsIn(publish(publish(records)))).toEqual(versionsIn(records));
   });
 });
-
-test(
-  "a handout has every file of the course; one that nothing imports belongs in entry-files.json",
-  { tags: "long" },
-  async () => {
-    const tracked = spawnSync("git", ["-C", root, "ls-files"], { encoding: "utf8" }).stdout.split("\n");
-    const { paths, leftOut } = await handoutContentsOf(root, readPublication(root));
-    expect(paths.length).toBeGreaterThan(1000);
-    expect(leftOut.filter((path) => tracked.some((file) => `${file}/`.startsWith(`${path}/`)))).toEqual([]);
-  },
-);

@@ -1,9 +1,6 @@
-/** The route's next step, its length and its end. */
-import { readFileSync } from "node:fs";
+/** The route's next step and its length. */
 import { expect, test } from "vitest";
-import { finish, nextOnRoute, totalMinutesOf } from "../../../app/course/route";
-import { readNotebook } from "../../../app/notebook/notebook";
-import { outline } from "../../../app/notebook/outline";
+import { nextOnRoute, totalMinutesOf } from "../../../app/course/route";
 
 test.each([
   { done: [], after: "on-call", next: "01-a" },
@@ -24,13 +21,4 @@ test("the length counts only the exercises of the main path", () => {
   const exercises = ["main", "deep"].map((id) => ({ id, minutes: 20 }));
   const chapter = { minutes: 30, exercises, deeper: { exercises: ["deep"], predictions: [] } };
   expect(totalMinutesOf([chapter, chapter])).toEqual({ reading: 60, withExercises: 100 });
-});
-
-test("the route ends at a section that stores no result of a reader", () => {
-  const path = new URL(`../../../notebooks/${finish.chapter}.ipynb`, import.meta.url);
-  const notebook = readNotebook(JSON.parse(readFileSync(path, "utf8")));
-  expect(outline(notebook).find(({ slug }) => slug === finish.target.section)?.text).toBe(finish.title);
-  const stored = JSON.stringify(notebook.cells.find(({ id }) => id === "my-parts")?.outputs);
-  expect(stored).toContain("This storm used the course's rules.");
-  expect(stored).not.toMatch(/\byour \w+\(\)|\d of \d+ points/i);
 });

@@ -1,8 +1,5 @@
-/** Which cells a cell needs, and which depend on it: cases on which other notebooks stumbled, and the chapters. */
-import { readFileSync, readdirSync } from "node:fs";
+/** Which cells a cell needs, and which depend on it: cases on which other notebooks stumbled. */
 import { expect, test } from "vitest";
-import { parseNotebook } from "../../../app/notebook/nbformat";
-import type { Cell } from "../../../app/notebook/nbformat";
 import {
   dependents,
   emptyKernelValues,
@@ -395,29 +392,6 @@ test("unfinished code is no reason to fail", () => {
     "=> 1",
   ]) {
     expect(runs(notebook("const x = 1", source), "B")).toMatch(/B$/);
-  }
-});
-
-/** What a cell's metadata names beside the code. */
-function needsOf({ metadata }: Cell): Pick<CellCode, "needs"> {
-  const { needs } = { ...(metadata["distlab"] as { needs?: string[] } | undefined) };
-  return needs === undefined ? {} : { needs };
-}
-
-test("every chapter is read, and no cell needs one below it", () => {
-  const folder = new URL("../../../notebooks/", import.meta.url);
-  for (const name of readdirSync(folder).filter((file) => file.endsWith(".ipynb"))) {
-    const { cells } = parseNotebook(readFileSync(new URL(name, folder), "utf8"));
-    const code = cells
-      .filter((cell) => cell.cell_type === "code")
-      .map((cell) => ({ id: String(cell["id"]), source: String(cell.source), ...needsOf(cell) }));
-    for (const [at, { id, needs = [] }] of code.entries()) {
-      const above = code.slice(0, at).map((cell) => cell.id);
-      expect(above, `${name}: what ${id} needs`).toEqual(expect.arrayContaining([...needs]));
-    }
-    expect(snapshots(code).size).toBe(code.length);
-    const last = code.at(-1)!.id;
-    expect(planOf(code, emptyKernelValues, [last]).cells.at(-1)).toBe(last);
   }
 });
 

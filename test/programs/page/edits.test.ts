@@ -1,12 +1,6 @@
 /** The marks of a reader's edits in a chapter, and of the results that depend on them. */
-import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { snapshots } from "../../../app/notebook/dependencies/analysis";
-import { childrenOf } from "../../../app/notebook/dependencies/syntax-tree";
-import { isFoldedCode } from "../../../app/notebook/folding";
-import { readNotebook, type Cell, type Notebook } from "../../../app/notebook/notebook";
-import { parseCode } from "../../../app/notebook/parse-code";
-import { codeCellsOf } from "../../../app/page/model/cell-code";
+import { type Cell, type Notebook } from "../../../app/notebook/notebook";
 import { findEdits, withResultsRestored } from "../../../app/page/model/edits";
 
 const code = (id: string, source: string, text?: string): Cell => ({
@@ -68,42 +62,3 @@ test("restoring an edit brings back the course's results, unless they depend on 
   const partly = changed(both, course.cells[0]!);
   expect(withResultsRestored(both, partly, course)).toEqual(partly);
 });
-
-const folder = new URL("../../../notebooks/", import.meta.url);
-const chapterFiles = readdirSync(folder).filter((file) => /^(?:[01]\d|20)-.*\.ipynb$/.test(file));
-
-/** A cell's last statement, if that is a call. */
-function lastCallOf({ source }: Cell): string | null {
-  const statement = childrenOf(parseCode(source).topNode).at(-1);
-  const expression = statement?.name === "ExpressionStatement" ? statement.firstChild! : null;
-  const call = expression?.name === "AwaitExpression" ? expression.lastChild : expression;
-  return call?.name === "CallExpression" ? source.slice(statement!.from, statement!.to) : null;
-}
-
-test.each(chapterFiles)(
-  "in %s, repeating a call marks no result, and assigning a variable does",
-  { tags: "long" },
-  (file) => {
-    const chapter = readNotebook(JSON.parse(readFileSync(new URL(file, folder), "utf8")));
-    const markedBy = (source: string, position: number): readonly string[] => [
-      ...findEdits(
-        { ...chapter, cells: chapter.cells.toSpliced(position, 0, code("my-cell", source)) },
-        chapter,
-      ).keys(),
-    ];
-    const calls = chapter.cells.flatMap((cell, index) => {
-      const call = cell.kind === "code" && !isFoldedCode(cell) ? lastCallOf(cell) : null;
-      return call === null ? [] : [{ call, marked: markedBy(call, index + 1) }];
-    });
-    expect(calls).not.toEqual([]);
-    expect(calls.filter(({ marked }) => marked.length > 0)).toEqual([]);
-
-    const inputs = snapshots(codeCellsOf(chapter));
-    const variablesOf = ({ id }: Cell): readonly string[] =>
-      [...(inputs.get(id)?.inputs ?? [])].flatMap(([name, { importStatement }]) =>
-        importStatement === null && /^[a-z]\w*$/.test(name) ? name : [],
-      );
-    const user = chapter.cells.findLast((cell) => cell.outputs.length > 0 && variablesOf(cell).length > 0)!;
-    expect(markedBy(`${variablesOf(user)[0]} = other;`, chapter.cells.indexOf(user))).toContain(user.id);
-  },
-);

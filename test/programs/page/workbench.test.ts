@@ -1,16 +1,12 @@
 /** The workbench's logic: specifications, versions, the chart of attempts, definitions and values. */
-import { readdirSync, readFileSync } from "node:fs";
 import { parser } from "@lezer/javascript";
 import { expect, test } from "vitest";
-import { exerciseOf } from "../../../app/notebook/exercise";
-import { readNotebook, type Cell } from "../../../app/notebook/notebook";
+import { type Cell } from "../../../app/notebook/notebook";
 import { attemptsChart } from "../../../app/page/model/attempts-chart";
 import { definitionOf, nameAt, describeValueInStep } from "../../../app/page/model/resolve-name";
-import { specificationCells, stageSpecification, startingCodeOf } from "../../../app/page/model/lab-specification";
+import { specificationCells, stageSpecification } from "../../../app/page/model/lab-specification";
 import { emptyRecord } from "../../../app/work/attempt-record";
 import { standingOf } from "../../../app/work/standing";
-import { programOf } from "../../grading/labs/stores";
-import { grading } from "../../grading/answers/both-ways";
 import { failing, passing, resultOf } from "../../grading/answers/results";
 
 test("a stage's specification is its section, its row of a table, or else the task", () => {
@@ -42,33 +38,6 @@ test("a lab's text begins after the exercise before it, and the last lab's goes 
     ["Rules", "## Stage 1", "## Stage 2"],
     [],
   ]);
-});
-
-test("every stage of the course's labs has a specification in its chapter", () => {
-  const labs = readdirSync("notebooks").filter((name) => Number.parseInt(name, 10) >= 24);
-  const stages = labs.flatMap((name) => {
-    const { cells } = readNotebook(JSON.parse(readFileSync(`notebooks/${name}`, "utf8")));
-    return cells.flatMap((cell) => {
-      const id = exerciseOf(cell);
-      const all = id === null ? [] : (grading.loadExercise(process.cwd(), id).stages ?? []);
-      return all.map((_, at) => ({
-        id,
-        stage: at + 1,
-        text: stageSpecification(specificationCells(cells, cell.id), at + 1, ""),
-      }));
-    });
-  });
-  expect(stages.length).toBeGreaterThan(6);
-  expect(stages.filter(({ text }) => text === "")).toEqual([]);
-});
-
-test("the store's workbench has the program of step 0, and no text about the chapter's cells", () => {
-  const { cells } = readNotebook(JSON.parse(readFileSync("notebooks/24-build-a-store.ipynb", "utf8")));
-  expect(startingCodeOf(cells, "check-store")).toBe(programOf(0));
-  const beforeCode = specificationCells(cells, "check-store").filter(
-    (cell) => cells[cells.indexOf(cell) + 1]?.kind === "code",
-  );
-  expect(beforeCode.map(({ id }) => id)).toEqual([]);
 });
 
 // A letter is a version, and a digit the number of stages that it passed.

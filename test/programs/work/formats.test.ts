@@ -7,8 +7,6 @@ import { chapterCompletionOf } from "../../../app/course/completion";
 import { ChapterCopies } from "../../../app/work/disk/chapter-copies";
 import { DiskStore } from "../../../app/work/disk/disk-store";
 import { readSource } from "../../../app/work/disk/update/source";
-import { problemIn } from "../../../lib/course/problems/link";
-import { roundDrawing } from "../../../lib/course/problems/practise";
 import { mark, readProblem } from "../../../lib/course/problems/problem";
 import { formatsFrom } from "../../formats/versions";
 import { id, path, workIn } from "./stores";
@@ -86,25 +84,6 @@ test.each(formatsFrom(7))("format %i: a cell that both sides have edited is merg
   const { source } = JSON.parse(readFileSync(copy!, "utf8")).cells.at(-1);
   expect([source].flat().join("")).toBe("// above\n2 + 2\n// below");
 });
-
-test.each(formatsFrom(7))(
-  "format %i: links to problems, and answers in a cell, stay right",
-  { tags: "long" },
-  (format) => {
-    const rounds = JSON.parse(readFileSync(join(formats, `${format}/problems.json`), "utf8"));
-    expect(rounds.length).toBeGreaterThan(10);
-    for (const { id: kind, links, answers } of rounds) {
-      expect(links.map((link: string) => mark(problemIn(link), []).right)).toEqual(answers);
-      const drawing = roundDrawing(kind, { answers });
-      // An incident shows its marking only after an action.
-      if (kind.startsWith("on-call/"))
-        expect(drawing.toMimeBundle()["application/vnd.distlab.answers+json"]).toMatchObject(
-          links.map(() => ({ isRight: true })),
-        );
-      else expect(String(drawing), kind).toContain(`solved ${links.length} of ${links.length}.`);
-    }
-  },
-);
 
 test.each(formatsFrom(8))("format %i: a chapter stays done when it gains a task", async (format) => {
   const learner = copyOf(`${format}/learner`);

@@ -188,24 +188,20 @@ describe("an update", () => {
     expect(await backups()).toEqual([mine]);
   });
 
-  test(
-    "after a force-push removes only unedited files, and merges an edited one when it returns",
-    { tags: "long" },
-    async () => {
-      commit({ "a.md": "old" });
-      const withdrawn = commit({ "exam.md": "questions", "plan.md": "1\n2\n3\n" });
-      git(line.root, "clone", "-q", ".", "copy");
-      write("copy/plan.md", "mine\n2\n3\n");
-      git(line.root, "reset", "-q", "--hard", "HEAD^");
-      await updateCourse(at("copy"), null, say);
-      expect(read("copy/exam.md")).toBeNull();
-      expect(read("copy/plan.md")).toBe("mine\n2\n3\n");
-      expect(git(at("copy"), "rev-parse", `refs/distlab/before-${withdrawn.slice(0, 8)}`)).toBe(withdrawn);
-      commit({ "plan.md": "1\n2\nnew\n" });
-      await updateCourse(at("copy"), null, say);
-      expect(read("copy/plan.md")).toBe("mine\n2\nnew\n");
-    },
-  );
+  test("after a force-push removes only unedited files, and merges an edited one when it returns", async () => {
+    commit({ "a.md": "old" });
+    const withdrawn = commit({ "exam.md": "questions", "plan.md": "1\n2\n3\n" });
+    git(line.root, "clone", "-q", ".", "copy");
+    write("copy/plan.md", "mine\n2\n3\n");
+    git(line.root, "reset", "-q", "--hard", "HEAD^");
+    await updateCourse(at("copy"), null, say);
+    expect(read("copy/exam.md")).toBeNull();
+    expect(read("copy/plan.md")).toBe("mine\n2\n3\n");
+    expect(git(at("copy"), "rev-parse", `refs/distlab/before-${withdrawn.slice(0, 8)}`)).toBe(withdrawn);
+    commit({ "plan.md": "1\n2\nnew\n" });
+    await updateCourse(at("copy"), null, say);
+    expect(read("copy/plan.md")).toBe("mine\n2\nnew\n");
+  });
 
   test("merges a chapter by its digests if a force-push has removed its base", async () => {
     const old = read(chapter)!;

@@ -77,38 +77,34 @@ async function played({ steps, isShared, kernel, network }: Evening) {
   return { tabs, last, histories, asked: asked.filter(([tab]) => tabs.includes(tab)) };
 }
 
-test(
-  "text never goes back, runs end visibly, no move is lost, and just the wrong results are out of date",
-  { tags: "long" },
-  async () => {
-    const property = fc.property(evenings, async (evening) => {
-      const { tabs, last, histories, asked } = await played(evening);
-      for (const history of histories) expect(history).toEqual(history.toSorted((one, other) => one - other));
-      for (const [{ runner, notices }, id] of asked) {
-        const isTold = notices.peek().some(({ text }) => text.includes("not run"));
-        expect(isTold || runner.runs.peek().get(id)?.kind === "done", `the run of ${id} has ended`).toBe(true);
+test("text never goes back, runs end visibly, no move is lost, and just the wrong results are out of date", async () => {
+  const property = fc.property(evenings, async (evening) => {
+    const { tabs, last, histories, asked } = await played(evening);
+    for (const history of histories) expect(history).toEqual(history.toSorted((one, other) => one - other));
+    for (const [{ runner, notices }, id] of asked) {
+      const isTold = notices.peek().some(({ text }) => text.includes("not run"));
+      expect(isTold || runner.runs.peek().get(id)?.kind === "done", `the run of ${id} has ended`).toBe(true);
+    }
+    // A second browser has nothing of the first one's storage.
+    localStorage.clear();
+    const elsewhere = await openTab(new StubKernel(false, () => 5));
+    await settle();
+    for (const tab of [...tabs, elsewhere]) {
+      expect([tab.saver.state.peek().kind, tab.runner.batch.peek()]).toEqual(["saved", null]);
+      const [base, other] = [numberOf(tab, "base"), numberOf(tab, "other")];
+      expect({ base, other, a: valueOf(tab, "a"), b: valueOf(tab, "b") }).toEqual(last);
+      for (const [id, right] of Object.entries({ ofA: last.a, ofB: last.b, other: base + other })) {
+        const [shown = ""] = shownBy(tab, id);
+        // An error says by itself that there is no result.
+        if (!/^\d+$/.test(shown)) continue;
+        expect(tab.freshness.outdatedReasons.peek().has(id), `${id} shows ${shown} for ${right}`).toBe(
+          shown !== String(right),
+        );
       }
-      // A second browser has nothing of the first one's storage.
-      localStorage.clear();
-      const elsewhere = await openTab(new StubKernel(false, () => 5));
-      await settle();
-      for (const tab of [...tabs, elsewhere]) {
-        expect([tab.saver.state.peek().kind, tab.runner.batch.peek()]).toEqual(["saved", null]);
-        const [base, other] = [numberOf(tab, "base"), numberOf(tab, "other")];
-        expect({ base, other, a: valueOf(tab, "a"), b: valueOf(tab, "b") }).toEqual(last);
-        for (const [id, right] of Object.entries({ ofA: last.a, ofB: last.b, other: base + other })) {
-          const [shown = ""] = shownBy(tab, id);
-          // An error says by itself that there is no result.
-          if (!/^\d+$/.test(shown)) continue;
-          expect(tab.freshness.outdatedReasons.peek().has(id), `${id} shows ${shown} for ${right}`).toBe(
-            shown !== String(right),
-          );
-        }
-      }
-    });
-    await assertProperty(property);
-  },
-);
+    }
+  });
+  await assertProperty(property);
+});
 
 test.each([
   ["each tab has its own kernel", false],

@@ -63,7 +63,7 @@ test("the JSON of a check is what docs/schemas/check.schema.json says, whatever 
   }
 });
 
-test("a chapter's number may be typed without its zero, as for distlab run", { tags: "release" }, async () => {
+test("a chapter's number may be typed without its zero, as for distlab run", async () => {
   const { type } = learner();
   const { out } = await type("check", "5", "--json", "--no-types");
   const { exercises } = JSON.parse(out) as { readonly exercises: readonly { readonly id: string }[] };
@@ -83,7 +83,7 @@ test("an exercise's file that is gone is told by name, with the way to get it ba
   expect((await type("check", id, "--no-types")).error).toBe("");
 });
 
-test("a long run is told by its beginning and its end, and whole with --full", { tags: "release" }, async () => {
+test("a long run is told by its beginning and its end, and whole with --full", async () => {
   const { type, write } = learner();
   // Silent about one row: its client asks again and again until the run ends.
   write(id, solutionOf(id).replace("): void {", '$&\n  if (request.body === "bob 3") return;'));

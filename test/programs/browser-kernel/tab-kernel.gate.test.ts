@@ -8,7 +8,6 @@ import { checkInTab } from "../../../app/page/client/grader";
 import { TabKernel } from "../../../app/page/client/tab-kernel";
 import { readMutant } from "../../../app/course/mutants/read";
 import { builtFiles } from "./workers";
-import { isDeepStrictEqual } from "../../../app/browser-kernel/node/util";
 import { CellModules } from "../../../app/browser-kernel/modules";
 
 const compiler = new TabCompiler(builtFiles);
@@ -181,28 +180,24 @@ test("a cell builds the capstone from the solutions where the reader has no answ
   expect(outcome).toBe("ok");
 });
 
-test(
-  "the solutions are fetched for a call of capstone alone, and once for each kernel",
-  { tags: "release" },
-  async () => {
-    const asked: string[] = [];
-    const text = async (name: string): Promise<string> => {
-      asked.push(name);
-      return builtFiles.text(name);
-    };
-    const fresh = new TabKernel({ ...builtFiles, text });
-    const fetched = async (code: string): Promise<number> => {
-      expect(await fresh.executeSilently(code)).toBe(true);
-      return asked.filter((name) => name === "solutions.json").length;
-    };
-    expect(await fetched('"20-capstone/shard-router"; // for the capstone')).toBe(0);
-    expect(await fetched('import { capstone } from "distlab";\nconst build = () => capstone();')).toBe(1);
-    expect(await fetched("const again = () => capstone();")).toBe(1);
-    await fresh.restart();
-    expect(await fetched('import { capstone } from "distlab";\nconst build = () => capstone();')).toBe(2);
-    fresh.close();
-  },
-);
+test("the solutions are fetched for a call of capstone alone, and once for each kernel", async () => {
+  const asked: string[] = [];
+  const text = async (name: string): Promise<string> => {
+    asked.push(name);
+    return builtFiles.text(name);
+  };
+  const fresh = new TabKernel({ ...builtFiles, text }, { compiler });
+  const fetched = async (code: string): Promise<number> => {
+    expect(await fresh.executeSilently(code)).toBe(true);
+    return asked.filter((name) => name === "solutions.json").length;
+  };
+  expect(await fetched('"20-capstone/shard-router"; // for the capstone')).toBe(0);
+  expect(await fetched('import { capstone } from "distlab";\nconst build = () => capstone();')).toBe(1);
+  expect(await fetched("const again = () => capstone();")).toBe(1);
+  await fresh.restart();
+  expect(await fetched('import { capstone } from "distlab";\nconst build = () => capstone();')).toBe(2);
+  fresh.close();
+});
 
 test("an exercise can be played before any cell has run", async () => {
   const fresh = new TabKernel(builtFiles);
@@ -244,28 +239,8 @@ test("TypeScript's objections to an answer are told, by the compiler of cells", 
   expect(await faultsIn("[1, null].filter((one) => one !== null).map((one) => one.toFixed());")).toEqual([]);
 });
 
-test.each<[string, (text: string) => unknown]>([
-  ["strings", (text) => text],
-  ["arrays", (text) => text.split("").slice(-200)],
-  ["buffers", (text) => Buffer.from(text.slice(-200))],
-])("isDeepStrictEqual compares long %s to their end", (_, create) => {
-  const endingIn = (last: string) => create("x".repeat(10_000) + last);
-  expect(isDeepStrictEqual(endingIn("a"), endingIn("b"))).toBe(false);
-  expect(isDeepStrictEqual(endingIn("a"), endingIn("a"))).toBe(true);
-});
-
-test("a module that throws does so at every import", () => {
-  const modules = new CellModules(() => {});
-  modules.update([{ path: "/broken.js", data: 'exports.a = 1; throw new Error("halfway");' }]);
-  expect(() => modules.require("./broken")).toThrow("halfway");
-  expect(() => modules.require("./broken")).toThrow("halfway");
-});
-
-test(
-  "typos in unions and a value that may be undefined are told, as in the installed course",
-  { timeout: 60_000 },
-  async () => {
-    const content = `type Role = "follower" | "candidate" | "leader";
+test("typos in unions and a value that may be undefined are told, as in the installed course", async () => {
+  const content = `type Role = "follower" | "candidate" | "leader";
 type Message = { kind: "Append"; term: number } | { kind: "Vote" };
 declare const [state, log]: [{ role: Role }, { term: number }[]];
 export const leads = state.role === "Leader";
@@ -275,10 +250,9 @@ export const term = log.at(-1).term;
 export const numbers: number[] = [1, undefined].filter((item) => item !== undefined);
 function* pay() { yield 1; }
 export function* main() { pay(); }`;
-    const faults = await compiler.findTypeErrors({ path: "/course/exercises/05-two-generals/typos.ts", content });
-    expect(faults.map(({ line }) => line)).toEqual([10, 4, 5, 6, 7]);
-  },
-);
+  const faults = await compiler.findTypeErrors({ path: "/course/exercises/05-two-generals/typos.ts", content });
+  expect(faults.map(({ line }) => line)).toEqual([10, 4, 5, 6, 7]);
+});
 
 test("await in place of yield* gets one error, and none for what follows from it", async () => {
   await run("function* prices() { yield 1; return [480]; }");

@@ -81,25 +81,21 @@ describe("a copy of the first edition, without its history", () => {
     expect(record(".distlab/predictions.json")).toHaveProperty(["09-sharding/the-fifth", "answer"], "about 80 %");
   });
 
-  test(
-    "the chapter is today's, and links to the learner's cell, which needs a name that is gone",
-    { tags: "long" },
-    async () => {
-      await type("import", sample);
-      const places = { course: repository, learner };
-      const copy = readFileSync((await new ChapterCopies(places).refresh("09-sharding.ipynb"))!, "utf8");
-      const earlier = mine(`notebooks/${JSON.parse(copy).metadata.distlab.earlierCopy}.ipynb`);
-      expect(earlier).toContain(String.raw`console.log(\"my own line\");`);
-      expect(earlier).toContain('"my own line\\n"');
-      const chapter = JSON.parse(readFileSync(join(repository, "notebooks/09-sharding.ipynb"), "utf8")) as {
-        readonly cells: readonly { readonly id: string }[];
-      };
-      const ids = (JSON.parse(copy) as typeof chapter).cells.map(({ id }) => id);
-      expect(ids).toEqual(expect.arrayContaining(chapter.cells.map(({ id }) => id)));
-    },
-  );
+  test("the chapter is today's, and links to the learner's cell, which needs a name that is gone", async () => {
+    await type("import", sample);
+    const places = { course: repository, learner };
+    const copy = readFileSync((await new ChapterCopies(places).refresh("09-sharding.ipynb"))!, "utf8");
+    const earlier = mine(`notebooks/${JSON.parse(copy).metadata.distlab.earlierCopy}.ipynb`);
+    expect(earlier).toContain(String.raw`console.log(\"my own line\");`);
+    expect(earlier).toContain('"my own line\\n"');
+    const chapter = JSON.parse(readFileSync(join(repository, "notebooks/09-sharding.ipynb"), "utf8")) as {
+      readonly cells: readonly { readonly id: string }[];
+    };
+    const ids = (JSON.parse(copy) as typeof chapter).cells.map(({ id }) => id);
+    expect(ids).toEqual(expect.arrayContaining(chapter.cells.map(({ id }) => id)));
+  });
 
-  test("from there a third copy gets the same again", { tags: "long" }, async () => {
+  test("from there a third copy gets the same again", async () => {
     await type("import", sample);
     const [second, text] = [learner, mine(".distlab/notebooks/09-sharding.ipynb")];
     learner = join(top, "third");
@@ -109,7 +105,7 @@ describe("a copy of the first edition, without its history", () => {
     expect(mine(answers[0]!)).toBe(readFileSync(join(sample, answers[0]!), "utf8"));
   });
 
-  test("a second import changes nothing, and the other copy is never written", { tags: "long" }, async () => {
+  test("a second import changes nothing, and the other copy is never written", async () => {
     const other = join(top, "other");
     cpSync(sample, other, { recursive: true });
     const files = (folder: string): string[] =>
@@ -345,28 +341,24 @@ describe("a file of saved work, from the course in a browser", () => {
     expect(texts).toEqual([[at, "export const first = 1;\n"]]);
   });
 
-  test(
-    "of format 2: answers with their earlier texts, the edited chapter, notebooks, points and predictions",
-    { tags: "long" },
-    async () => {
-      const { exitCode, out } = await type("import", join(repository, "test/formats/2/distlab-work.json"));
-      expect([exitCode, out]).toEqual([
-        0,
-        expect.stringContaining("Progress: 2 cells run, 1 prediction, points of 1 ex"),
-      ]);
-      const known = await readBackups(
-        new DiskStore({ course, learner }),
-        "exercises/05-two-generals/find-disagreement.ts",
-      );
-      expect(known.map(({ content }) => content)).toEqual(["export const first = 1;\n"]);
-      expect(mine("exercises/05-two-generals/find-disagreement.ts")).toBe("export const second = 2;\n");
-      expect(mine("notebooks/my-notes.ipynb")).toContain("'my own'");
-      // What the last check found is known as that of the present answer.
-      const points = record(".distlab/exercises.json")["05-two-generals/find-disagreement"];
-      expect(points).toMatchObject({ best: 10, last: { version: digest("export const second = 2;\n") } });
-      expect(mine(".distlab/notebooks/05-two-generals.ipynb")).toContain("1 + 1 // mine");
-    },
-  );
+  test("of format 2: answers with their earlier texts, the edited chapter, notebooks, points and predictions", async () => {
+    const { exitCode, out } = await type("import", join(repository, "test/formats/2/distlab-work.json"));
+    expect([exitCode, out]).toEqual([
+      0,
+      expect.stringContaining("Progress: 2 cells run, 1 prediction, points of 1 ex"),
+    ]);
+    const known = await readBackups(
+      new DiskStore({ course, learner }),
+      "exercises/05-two-generals/find-disagreement.ts",
+    );
+    expect(known.map(({ content }) => content)).toEqual(["export const first = 1;\n"]);
+    expect(mine("exercises/05-two-generals/find-disagreement.ts")).toBe("export const second = 2;\n");
+    expect(mine("notebooks/my-notes.ipynb")).toContain("'my own'");
+    // What the last check found is known as that of the present answer.
+    const points = record(".distlab/exercises.json")["05-two-generals/find-disagreement"];
+    expect(points).toMatchObject({ best: 10, last: { version: digest("export const second = 2;\n") } });
+    expect(mine(".distlab/notebooks/05-two-generals.ipynb")).toContain("1 + 1 // mine");
+  });
 
   test.each([
     ["something else", "{}", "not a file of saved work"],

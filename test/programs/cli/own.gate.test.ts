@@ -135,7 +135,7 @@ test.each([
   expect(status).toBe(1);
 });
 
-test("explore only prints the errors of untyped code", { tags: "release" }, () => {
+test("explore only prints the errors of untyped code", () => {
   const untyped = template
     .replace("World<State>", "World")
     .replace("isLeader(world.state(node))", "world.state(node)?.votes.length > 1");
@@ -182,7 +182,7 @@ export default { protocol, properties: [always("one leader", (w) => !(w.state("A
   },
 );
 
-test("a JavaScript file needs types or --no-types, unless it states no claim of its own", { tags: "release" }, () => {
+test("a JavaScript file needs types or --no-types, unless it states no claim of its own", () => {
   const exploring = (options: string, flags = "") => {
     const text = `import * as lib from "distlab";\nexport default { protocol: lib.changRoberts({ members: 2 }), ${options} };`;
     writeFileSync(join(project, "mine.js"), text);
@@ -210,24 +210,20 @@ export default { ...setup, faults: bounds };`,
   );
 });
 
-test.each([{}, { target: "es2025", lib: ["es2025"] }])(
-  "explore invents no error from the options %j",
-  { tags: "release" },
-  (options) => {
-    const folder = join(project, "newer");
-    mkdirSync(folder);
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    const compilerOptions = { strict: true, skipLibCheck: true, types: [], ...options };
-    writeFileSync(join(folder, "tsconfig.json"), JSON.stringify({ compilerOptions }));
-    const source = misspelt.replace(/^.*/, "").replace("basename(process.cwd())", 'String(["a"].includes("a"))');
-    writeFileSync(join(folder, "mine.ts"), source);
-    expect(type("explore newer/mine.ts").stderr).toMatch(
-      /^error: .*\n {2}newer.mine\.ts:11: Property 'trem'.*\n.*--no-types.*\n$/,
-    );
-  },
-);
+test.each([{}, { target: "es2025", lib: ["es2025"] }])("explore invents no error from the options %j", (options) => {
+  const folder = join(project, "newer");
+  mkdirSync(folder);
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const compilerOptions = { strict: true, skipLibCheck: true, types: [], ...options };
+  writeFileSync(join(folder, "tsconfig.json"), JSON.stringify({ compilerOptions }));
+  const source = misspelt.replace(/^.*/, "").replace("basename(process.cwd())", 'String(["a"].includes("a"))');
+  writeFileSync(join(folder, "mine.ts"), source);
+  expect(type("explore newer/mine.ts").stderr).toMatch(
+    /^error: .*\n {2}newer.mine\.ts:11: Property 'trem'.*\n.*--no-types.*\n$/,
+  );
+});
 
-test("explore judges a referenced project by that project's options", { tags: "release" }, () => {
+test("explore judges a referenced project by that project's options", () => {
   const options = {
     composite: true,
     module: "esnext",

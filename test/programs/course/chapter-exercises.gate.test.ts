@@ -17,7 +17,7 @@ const root = courseRoot();
 const gradersTotal = (ids: readonly string[], stage?: number): number =>
   ids.reduce((sum, id) => sum + grading.pointsOf(grading.upToStage(grading.loadExercise(root, id), stage)), 0);
 
-test("each chapter's and each week's total on the page is the grader's", { tags: "long" }, async () => {
+test("each chapter's and each week's total on the page is the grader's", async () => {
   const chapters = (await new CourseReader({ course: root, learner: root }, "overview").chapters())
     .filter(({ exercises }) => exercises.length > 0)
     .map((chapter) => ({

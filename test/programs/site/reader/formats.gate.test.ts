@@ -34,17 +34,9 @@ beforeEach(() => {
 const sample = async (format: number, name: string) =>
   (await import(/* @vite-ignore */ `../../../formats/${format}/${name}.json`)).default;
 
-/** The formats since `first`. The oldest and the newest are among the quick tests. */
-const taggedFormatsFrom = (first: number) =>
-  formatsFrom(first).map((format, index, all) => ({
-    format,
-    tags: index === 0 || index === all.length - 1 ? [] : ["long"],
-  }));
-
-for (const { format, tags } of taggedFormatsFrom(2))
+for (const format of formatsFrom(2))
   test.each(["browser", "file"])(
     `a %s of format ${format}: answers, earlier versions, points, chapters, notebooks, progress and predictions`,
-    { tags },
     async (place) => {
       const work = await sample(format, "distlab-work");
       keepFiles(place === "browser" ? { files: work.files } : {});
@@ -77,8 +69,8 @@ async function places() {
   return [steps, loadReadingPosition("05-two-generals", null)?.cell];
 }
 
-for (const { format, tags } of taggedFormatsFrom(5))
-  test(`the route and the position of format ${format} stay, and travel in a saved file`, { tags }, async () => {
+for (const format of formatsFrom(5))
+  test(`the route and the position of format ${format} stay, and travel in a saved file`, async () => {
     keepFiles({ files: (await sample(format, "distlab-work")).files });
     const results = { [`distlab:seen:${path}`]: "which code produced each result" };
     Object.assign(localStorage, await sample(format, "places"), results);

@@ -58,22 +58,18 @@ test("a cell that was run gets the course's new metadata, such as a prediction's
 });
 
 for (const kind of ["clone", "archive"] as const)
-  test(
-    `${kind}: an old chapter that was saved over the new one stays until it is reset`,
-    { tags: kind === "archive" ? ["long"] : [] },
-    async () => {
-      const { folder, update } = await copyBeforeCorrection(kind);
-      addNote(chapterIn(folder), "mine");
-      const tab = readFileSync(chapterIn(folder), "utf8");
-      await update();
-      write(chapterIn(folder), tab);
-      expect([(await update()).changed, readFileSync(chapterIn(folder), "utf8")]).toEqual([0, tab]);
-      await resetChapter(foldersOf(folder), name);
-      expect(sourcesAt(chapterIn(folder))).toEqual(corrected);
-    },
-  );
+  test(`${kind}: an old chapter that was saved over the new one stays until it is reset`, async () => {
+    const { folder, update } = await copyBeforeCorrection(kind);
+    addNote(chapterIn(folder), "mine");
+    const tab = readFileSync(chapterIn(folder), "utf8");
+    await update();
+    write(chapterIn(folder), tab);
+    expect([(await update()).changed, readFileSync(chapterIn(folder), "utf8")]).toEqual([0, tab]);
+    await resetChapter(foldersOf(folder), name);
+    expect(sourcesAt(chapterIn(folder))).toEqual(corrected);
+  });
 
-test("a learner who has made one of the corrections by hand gets the others", { tags: "long" }, async () => {
+test("a learner who has made one of the corrections by hand gets the others", async () => {
   const { folder, update } = await copyBeforeCorrection("clone");
   write(chapterIn(folder), readFileSync(chapterIn(folder), "utf8").replace("intro 0", "intro 1"));
   addNote(chapterIn(folder), "mine");
@@ -82,24 +78,20 @@ test("a learner who has made one of the corrections by hand gets the others", { 
 });
 
 for (const kind of ["own repository", "archive"] as const)
-  test(
-    `${kind}: after two updates, a chapter's original is the teacher's newest`,
-    { tags: kind === "archive" ? ["long"] : [] },
-    async () => {
-      const { folder, teacher, update } = await copyBeforeCorrection(kind);
-      await update();
-      teacher.change("add cell", 0);
-      await teacher.publish("commit");
-      await update();
-      addNote(chapterIn(folder), "mine");
-      expect(await readOriginalText(foldersOf(folder), name)).toBe(readFileSync(chapterIn(teacher.repository), "utf8"));
-      const [backupPath] = (await resetChapter(foldersOf(folder), name))!.backupPaths;
-      expect([sourcesAt(chapterIn(folder)), sourcesAt(join(folder, backupPath!))]).toEqual([
-        [...corrected, "new 3"],
-        [...corrected, "new 3", "mine"],
-      ]);
-    },
-  );
+  test(`${kind}: after two updates, a chapter's original is the teacher's newest`, async () => {
+    const { folder, teacher, update } = await copyBeforeCorrection(kind);
+    await update();
+    teacher.change("add cell", 0);
+    await teacher.publish("commit");
+    await update();
+    addNote(chapterIn(folder), "mine");
+    expect(await readOriginalText(foldersOf(folder), name)).toBe(readFileSync(chapterIn(teacher.repository), "utf8"));
+    const [backupPath] = (await resetChapter(foldersOf(folder), name))!.backupPaths;
+    expect([sourcesAt(chapterIn(folder)), sourcesAt(join(folder, backupPath!))]).toEqual([
+      [...corrected, "new 3"],
+      [...corrected, "new 3", "mine"],
+    ]);
+  });
 
 test("an import brings the notes of both Jupyter and the page, in one chapter", async () => {
   const { folder, teacher } = await copyBeforeCorrection("clone");

@@ -242,6 +242,8 @@ export interface Exercise extends ExerciseFacts {
   readonly points: number | null;
   /** The reader's highest score so far. */
   readonly best: number;
+  /** Whether `best` is the maximum, as `standingOf` decides. */
+  readonly passed: boolean;
   /** Set if the answer has changed since it earned `best`. It says whether that text was kept. */
   readonly changedSinceBest?: "kept" | "not kept" | undefined;
   /** When the answer was last checked (ISO 8601), and in a lab the stage that it has reached. */

@@ -1,12 +1,11 @@
 // Computes how much of a chapter the learner has completed, for the page and the command line. A chapter's main tasks
 // are its exercises and predictions outside the optional deeper sections. It is done when those exercises are passed
 // and those predictions are answered, and stays done if a later release adds a task (see `earlierTasks`).
-import type { TaskIds } from "./api-types";
+import type { Exercise, TaskIds } from "./api-types";
 
 /** A chapter's exercises and predictions, with the learner's results. */
 export interface ChapterTasks {
-  /** Each exercise's maximum score (`points`; null if it has no checks), and the learner's `best` score. */
-  readonly exercises: readonly { readonly id: string; readonly points: number | null; readonly best: number }[];
+  readonly exercises: readonly Pick<Exercise, "id" | "points" | "best" | "passed">[];
   readonly predictions: readonly { readonly id: string; readonly answered: boolean }[];
   readonly deeper?: TaskIds | undefined;
   /** The sets of main tasks with which this learner has completed the chapter. */
@@ -24,6 +23,10 @@ export interface ChapterCompletion {
   readonly fraction: number;
   readonly done: boolean;
 }
+
+/** Whether an exercise is left to do. One without `points` is a file that the reader added, and has no checks to pass. */
+export const isUnfinished = ({ points, passed }: Pick<Exercise, "points" | "passed">): boolean =>
+  points !== null && !passed;
 
 /** A chapter without the exercises and predictions of its deeper sections. */
 export const withMainTasks = <Tasks extends ChapterTasks>(chapter: Tasks): Tasks => ({
@@ -51,20 +54,17 @@ const hasCompleted = ({ exercises, predictions }: ChapterTasks, tasks: TaskIds):
 
 export function chapterCompletionOf(chapter: ChapterTasks): ChapterCompletion {
   const { exercises, predictions } = withMainTasks(chapter);
-  // An exercise without points is a file that the reader added. It has no checks, so it is not counted.
-  const passFlags = exercises.flatMap(({ points, best }) => (points === null ? [] : [best >= points]));
-  const passed = passFlags.filter(Boolean).length;
+  const graded = exercises.filter(({ points }) => points !== null);
+  const unfinished = graded.filter(isUnfinished);
+  const passed = graded.length - unfinished.length;
   const answered = predictions.filter((prediction) => prediction.answered).length;
-  const taskCount = passFlags.length + predictions.length;
+  const taskCount = graded.length + predictions.length;
   const wasDone = chapter.earlierTasks?.some((tasks) => hasCompleted(chapter, tasks)) === true;
-  const partlyPassed = exercises.reduce(
-    (sum, { points, best }) => sum + (best < (points ?? 0) ? best / points! : 0),
-    0,
-  );
+  const partlyPassed = unfinished.reduce((sum, { points, best }) => sum + best / points!, 0);
   const fraction = wasDone ? 1 : (passed + partlyPassed + answered) / Math.max(1, taskCount);
   return {
     passed,
-    exercises: passFlags.length,
+    exercises: graded.length,
     answered,
     predictions: predictions.length,
     fraction,

@@ -8,7 +8,7 @@ import { isSite } from "./client/site/site";
 import { prepareAnnouncer } from "./announcer";
 import { loadMath } from "./prose/math";
 import { sanitizeHtmlOutput, sanitizeProse, sanitizeSvg } from "./prose/sanitize";
-import { currentCourse, loadCourse } from "./state/course/course";
+import { currentCourse, loadCourse, recordCompletedChapters } from "./state/course/course";
 import { OpenChapter, preloaded } from "./state/chapter/chapter";
 import { standaloneChapterId } from "./state/navigation/address";
 import { restoreFocusTo, findLiveElement } from "./state/hydration/restore-focus";
@@ -127,6 +127,7 @@ export async function startPage(openKernel = openServerKernel): Promise<void> {
     if (isSite) void loadProgressAndPredictions();
   }
   storeTourWithWork();
+  recordCompletedChapters();
   applyTheme();
   // Repeats the reader's input from before the script had loaded.
   await replayEarlyEvents();

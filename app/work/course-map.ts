@@ -5,7 +5,7 @@ import type { Chapter, CourseMap, Exercise } from "../course/api-types";
 import type { Answers } from "./answers";
 import { attemptRecordOf, checkFields, latestCheckOf, type AttemptRecord } from "./attempt-record";
 import type { ProgressRecords } from "./progress-records";
-import { standingOf, type ExerciseOutline } from "./standing";
+import { standingOf, type AnswerText, type ExerciseOutline } from "./standing";
 
 /** A chapter's metadata, without the reader's progress. Only static sites provide `hasFile`. */
 export interface ChapterMetadata extends Omit<Chapter, "exercises" | "predictions" | "progress"> {
@@ -22,7 +22,7 @@ interface ProgressSources {
 }
 
 /** An exercise as its stored results describe it, without hints. The map must not load every exercise's checks. */
-function outlineIn(record: AttemptRecord): ExerciseOutline {
+function outlineIn(record: AttemptRecord, points: number | null): ExerciseOutline {
   const results = checkFields.flatMap((field) => record[field]?.result ?? []).filter(isStaged);
   const steps = results.map(ladderOf).find((ladder) => ladder !== undefined)?.steps ?? [];
   // After checks under `--stage` alone, the record has a stage but no result.
@@ -32,24 +32,35 @@ function outlineIn(record: AttemptRecord): ExerciseOutline {
     hints: [],
     steps: steps.filter(({ stage }) => stage === index + 1).map((step) => ({ ...step, hints: [] })),
   }));
-  const outline = { maxScore: record.maxScore, hints: [] };
+  // The maximum that was saved with a check may be outdated, so the course's comes first.
+  const outline = { maxScore: points ?? (record.maxScore || 1), hints: [] };
   if (results.length === 0 && record.stage === 1) return { ...outline, form: "plain" };
   return { ...outline, stages, form: steps.length > 0 ? results[0]!.form : "lab" };
 }
 
-/** The part of an exercise's standing that the first page, `list` and `next` show. @param entry of exercises.json */
+/** The part of an exercise's standing that the first page, `list` and `next` show. */
+type ListedStanding = Pick<Exercise, "best" | "passed" | "stage" | "checkedAt" | "complaints" | "changedSinceBest">;
+
+/** `standingFrom` for the answer's present text. */
 export async function standingIn(
   entry: unknown,
-  id: string,
+  { id, points }: Pick<Exercise, "id" | "points">,
   answers: Answers,
-): Promise<Pick<Exercise, "best" | "stage" | "checkedAt" | "complaints" | "changedSinceBest">> {
-  if (entry === undefined) return { best: 0 };
+): Promise<ListedStanding> {
+  return standingFrom(entry, points, entry === undefined ? null : await answers.read(id).catch(() => null));
+}
+
+/**
+ * @param entry the exercise's entry in exercises.json, if it has one
+ * @param points the exercise's maximum score, if a chapter lists it
+ */
+export function standingFrom(entry: unknown, points: number | null, text: AnswerText | null): ListedStanding {
   const record = attemptRecordOf(entry);
-  const text = await answers.read(id).catch(() => null);
-  const { best, stage, complaint, changedSinceBest } = standingOf(outlineIn(record), record, text);
+  const { best, passed, stage, complaint, changedSinceBest } = standingOf(outlineIn(record, points), record, text);
   const checkedAt = latestCheckOf(record)?.at;
   return {
     best,
+    passed,
     ...(stage && { stage: stage.number }),
     ...(checkedAt !== undefined && { checkedAt }),
     ...(complaint && { complaints: { settled: complaint.settled, count: complaint.count } }),
@@ -69,7 +80,7 @@ export async function courseMapWithProgress(
     ...info
   }: ChapterMetadata["exercises"][number]): Promise<Exercise> => {
     const started = await answers.isStarted(info.id, hasFile);
-    const standing = await standingIn(scores[info.id], info.id, answers);
+    const standing = await standingIn(scores[info.id], info, answers);
     return { ...info, started: started ?? false, hasFile: started !== null, ...standing };
   };
   const predictedAt = new Map(predictions.map(({ id, at }) => [id, at]));

@@ -15,7 +15,7 @@ import { routeOf } from "../../course/route";
 import { Answers } from "../../work/answers";
 import { latestCheckOf } from "../../work/attempt-record";
 import { readAttempts, type AttemptRecords } from "../../work/attempts";
-import { standingIn } from "../../work/course-map";
+import { standingFrom, standingIn } from "../../work/course-map";
 import { createStubReader } from "../../work/disk/answers";
 import { DiskStore } from "../../work/disk/disk-store";
 import { ProgressRecords } from "../../work/progress-records";
@@ -55,7 +55,7 @@ export async function readStanding(context: Context): Promise<Standing> {
   const answers = new Answers(store, createStubReader(courseFoldersOf(context)));
   const withStanding = async (exercise: ExerciseInfo): Promise<ChapterStanding["exercises"][number]> => ({
     ...exercise,
-    ...(await standingIn(attempts[exercise.id], exercise.id, answers)),
+    ...(await standingIn(attempts[exercise.id], exercise, answers)),
   });
   const chapters = inOrderOfWeeks(infos, plan).map(async (chapter) => ({
     ...chapter,
@@ -70,10 +70,8 @@ export const chapterOfExercise = ({ chapters }: Standing, id: string | undefined
   chapters.find((chapter) => id?.startsWith(`${chapter.id}/`));
 
 function isPassed(standing: Standing, id: string): boolean {
-  const record = standing.attempts[id];
-  // The maximum that was saved with an attempt may be outdated, so the course's comes first.
-  const points = chapterOfExercise(standing, id)?.exercises.find((exercise) => exercise.id === id)?.points;
-  return (record?.best ?? 0) >= (points ?? (record?.maxScore || 1));
+  const listed = chapterOfExercise(standing, id)?.exercises.find((exercise) => exercise.id === id);
+  return (listed ?? standingFrom(standing.attempts[id], null, null)).passed;
 }
 
 /** The exercises that were checked, the latest first. */

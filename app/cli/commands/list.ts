@@ -93,10 +93,8 @@ function describeExercise({ points, best, minutes }: ChapterStanding["exercises"
 function stepLines(chapter: ChapterStanding, standing: Standing, { out }: Context): readonly string[] {
   const line = (label: string, text: string, isDone = false): string =>
     `       ${isDone ? out.style("green", "✓") : " "} ${out.style("dim", label.padEnd(8))}  ${text}`.trimEnd();
-  const exerciseLine = (label: string, exercise: ChapterStanding["exercises"][number]): string => {
-    const { id, best, points } = exercise;
-    return line(label, `${id}  ${out.style("dim", describeExercise(exercise))}`, points !== null && best >= points);
-  };
+  const exerciseLine = (label: string, exercise: ChapterStanding["exercises"][number]): string =>
+    line(label, `${exercise.id}  ${out.style("dim", describeExercise(exercise))}`, exercise.passed);
   const main = withMainTasks(chapter).exercises;
   const offers = labOffersAfter(chapter.id, standing.chapters);
   const offerLine = (offer: LabOffer): string =>

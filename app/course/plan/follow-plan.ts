@@ -1,5 +1,6 @@
 /** Arranges a learner's view of the course by the weeks of course.json, for the page and the command line. */
 import type { Exercise } from "../api-types";
+import { isUnfinished } from "../completion";
 import { minutesLate, type CoursePlan, type Week } from "./plan";
 
 /**
@@ -22,7 +23,9 @@ export function inOrderOfWeeks<Listed extends { readonly id: string }>(
 export const firstWeekOf = (chapter: string, weeks: readonly Week[] = []): Week | undefined =>
   weeks.find(({ chapters }) => chapters.includes(chapter));
 
-type ScoredChapters = readonly { readonly exercises: readonly Pick<Exercise, "id" | "title" | "points" | "best">[] }[];
+type ScoredChapters = readonly {
+  readonly exercises: readonly Pick<Exercise, "id" | "title" | "points" | "best" | "passed">[];
+}[];
 
 /** An exercise to hand in, with the learner's points. Both title and points stop at the week's last stage. */
 export interface HandInItem {
@@ -30,6 +33,7 @@ export interface HandInItem {
   readonly title: string;
   readonly earned: number;
   readonly points: number;
+  readonly isDone: boolean;
 }
 
 export function handInOf({ handIn }: Week, chapters: ScoredChapters): readonly HandInItem[] {
@@ -39,11 +43,12 @@ export function handInOf({ handIn }: Week, chapters: ScoredChapters): readonly H
     if (exercise === undefined) return [];
     const points = upTo?.points ?? exercise.points ?? 0;
     const title = upTo === undefined ? exercise.title : `${exercise.title}, up to stage ${upTo.stage}`;
-    return { id, title, earned: Math.min(exercise.best, points), points };
+    const isDone = upTo === undefined ? !isUnfinished(exercise) : exercise.best >= upTo.points;
+    return { id, title, earned: Math.min(exercise.best, points), points, isDone };
   });
 }
 
-export const isOpen = ({ earned, points }: HandInItem): boolean => earned < points;
+export const isOpen = ({ isDone }: HandInItem): boolean => !isDone;
 
 /** "11 of 32 points", or "32 points" before any is earned. */
 export function formatPoints(items: readonly HandInItem[]): string {

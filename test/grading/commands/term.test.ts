@@ -255,7 +255,7 @@ test("the page, course, grade and the feedback agree on the instant and on who i
     const [shown] = (await readCoursePlan({ course: root, learner: root }))!.weeks;
     expect(shown!.due).toBe(due);
     expect(formatDue(due)).toContain(minuteText(due, given.machineZone).slice(11));
-    const chapters = [{ exercises: [{ id: "01-a/one", title: "", points: 10, best: 0 }] }];
+    const chapters = [{ exercises: [{ id: "01-a/one", title: "", points: 10, best: 0, passed: false }] }];
     const [next] = openWeeksOf([shown!, { ...shown!, number: 2, due: undefined }], chapters, times[0]!);
     expect(next!.number).toBe(isLate[0] ? 2 : 1);
 

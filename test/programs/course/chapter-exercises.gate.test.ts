@@ -23,7 +23,7 @@ test("each chapter's and each week's total on the page is the grader's", async (
     .map((chapter) => ({
       ...chapter,
       predictions: [],
-      exercises: chapter.exercises.map((one) => ({ ...one, best: 0 })),
+      exercises: chapter.exercises.map((one) => ({ ...one, best: 0, passed: false })),
     }));
   expect(chapters.length).toBeGreaterThan(20);
   for (const chapter of chapters) {

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { formatCompletion, chapterCompletionOf, chapterPointsOf } from "../../../app/course/completion";
 
-const exercise = (best: number, points: number | null = 10) => ({ id: "any", best, points });
+const exercise = (best: number, points: number | null = 10) => ({ id: "any", best, points, passed: best === points });
 const answered = { id: "one", answered: true };
 const open = { id: "other", answered: false };
 

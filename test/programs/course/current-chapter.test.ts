@@ -5,13 +5,13 @@ import { currentChapterOf, type WorkedChapter } from "../../../app/course/curren
 const day = (number: number): string => new Date(Date.UTC(2020, 0, number)).toISOString();
 const chapterWith = (id: string, exercise: object, fields: object = {}): WorkedChapter => ({
   id,
-  exercises: [{ id: `${id}/task`, points: 10, best: 0, ...exercise }],
+  exercises: [{ id: `${id}/task`, points: 10, best: 0, passed: false, ...exercise }],
   predictions: [],
   progress: null,
   ...fields,
 });
 
-const solved = chapterWith("01-solved", { best: 10, checkedAt: day(1) });
+const solved = chapterWith("01-solved", { best: 10, passed: true, checkedAt: day(1) });
 const begun = chapterWith("02-begun", { best: 2, checkedAt: day(2) });
 const offers = [{ exercise: "24-lab/task", title: "A store", lastStage: 1 }];
 const unread = chapterWith("03-unread", {}, { offers });

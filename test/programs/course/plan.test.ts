@@ -180,7 +180,7 @@ test("a lab is done for its week at the week's stage, and a week that is past co
     ),
   );
   const openAt = (best: number): number[] => {
-    const chapters = [{ exercises: [{ id: "24-build-a-store/store", title: "", points: 100, best }] }];
+    const chapters = [{ exercises: [{ id: "24-build-a-store/store", title: "", points: 100, best, passed: false }] }];
     return openWeeksOf(weeks, chapters, Date.parse("2027-01-15")).map(({ number }) => number);
   };
   expect([openAt(0), openAt(weeks[1]!.handIn[0]!.upTo!.points)]).toEqual([[2, 3, 1], [3]]);

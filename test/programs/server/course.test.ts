@@ -71,6 +71,7 @@ describe("the map", () => {
           title: "Find the disagreement",
           points: 10,
           best: 0,
+          passed: false,
           started: false,
           hasFile: true,
         },

@@ -29,7 +29,11 @@ function learner() {
   };
   const standing = async (): Promise<unknown[]> => {
     const { best, bestText } = await attempts.state(id);
-    return [best, bestText, (await standingIn((await readAttempts(store))[id], id, answers)).changedSinceBest];
+    return [
+      best,
+      bestText,
+      (await standingIn((await readAttempts(store))[id], { id, points: null }, answers)).changedSinceBest,
+    ];
   };
   return { store, answers, check, standing };
 }

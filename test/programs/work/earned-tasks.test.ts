@@ -6,6 +6,7 @@ import released from "../../../app/course/released-tasks.json";
 import { readAttempts } from "../../../app/work/attempts";
 import { mergeRecords } from "../../../app/work/merge-records";
 import { ProgressRecords } from "../../../app/work/progress-records";
+import { standingFrom } from "../../../app/work/course-map";
 import { WorkRecord } from "../../../app/work/json-file";
 import { attemptsPath, donePath, predictionsPath } from "../../../app/work/record-paths";
 import { MemoryStore } from "../../../app/work/text-store";
@@ -34,7 +35,11 @@ async function newWork(): Promise<MemoryStore> {
 /** Whether the chapter is done, if it has gained these exercises. */
 async function isDone(store: MemoryStore, added = ["new"], points = 10): Promise<boolean> {
   const attempts = await readAttempts(store);
-  const exercises = [...old.exercises, ...added].map((id) => ({ id, points, best: attempts[id]?.best ?? 0 }));
+  const exercises = [...old.exercises, ...added].map((id) => ({
+    id,
+    points,
+    ...standingFrom(attempts[id], points, null),
+  }));
   const [standing] = await new ProgressRecords(store).withEarnedTasks([{ id: chapter, exercises, predictions: [] }]);
   return chapterCompletionOf(standing!).done;
 }

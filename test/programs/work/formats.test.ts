@@ -89,8 +89,8 @@ test.each(formatsFrom(8))("format %i: a chapter stays done when it gains a task"
   const learner = copyOf(`${format}/learner`);
   const { records } = workIn(new DiskStore({ course: learner, learner }));
   const exercises = [
-    { id, points: 10, best: 10 },
-    { id: "05-two-generals/new", points: 5, best: 0 },
+    { id, points: 10, best: 10, passed: true },
+    { id: "05-two-generals/new", points: 5, best: 0, passed: false },
   ];
   const [chapter] = await records.withEarnedTasks([{ id: "05-two-generals", exercises, predictions: [] }]);
   expect(chapterCompletionOf(chapter!)).toMatchObject({ passed: 1, exercises: 2, done: true });

@@ -64,7 +64,9 @@ async function work(store: Store): Promise<void> {
   await attempts.check(id, undefined);
   await records.changeProgress(chapter, { cell: "second", ran: ["first-run", "second"] });
   await records.predict(`${chapter}/x`, { answer: "never", confidence: 0.8 });
-  await records.withEarnedTasks([{ id: chapter, exercises: [{ id, points: 10, best: 10 }], predictions: [] }]);
+  await records.withEarnedTasks([
+    { id: chapter, exercises: [{ id, points: 10, best: 10, passed: true }], predictions: [] },
+  ]);
   await attempts.hint(`${chapter}/idempotent-receiver`, false, { hintOrder: [2] });
   const complaint = { number: 2, stage: 1, goal: "Read less", hints: ["Look.", "Look again."] };
   await attempts.hintOfComplaint("03-building-blocks/wrong-gate", complaint, false);

@@ -5,7 +5,7 @@
 import { computed, signal, type ReadonlySignal } from "@preact/signals";
 import { messageOf } from "../../../../lib/base/text/error-message";
 import { galleryId, isShortAnswer, onCallId } from "../../../course/notebook-ids";
-import { formatCompletion, chapterCompletionOf } from "../../../course/completion";
+import { formatCompletion, chapterCompletionOf, newlyCompletedTasks } from "../../../course/completion";
 import { firstWeekOf } from "../../../course/plan/follow-plan";
 import type { Week } from "../../../course/plan/plan";
 import * as course from "../../client/course";
@@ -87,10 +87,21 @@ function updateChapter(id: string, change: (chapter: course.Chapter) => Partial<
 const chapterIdOfExercise = (id: string): string => id.split("/")[0] ?? "";
 
 /** Records an exercise's best score in the map. */
-export function recordBestScore(id: string, best: number): void {
+export function recordBestScore(id: string, { best, passed }: Pick<course.ExerciseState, "best" | "passed">): void {
   updateChapter(chapterIdOfExercise(id), ({ exercises }) => ({
-    exercises: exercises.map((exercise) => (exercise.id === id ? { ...exercise, best } : exercise)),
+    exercises: exercises.map((exercise) => (exercise.id === id ? { ...exercise, best, passed } : exercise)),
   }));
+}
+
+/**
+ * Has the store record a chapter as done as soon as this page completes it, so that it stays done if an update adds a
+ * task. The store does that while it assembles the map (`withEarnedTasks`), so after a failure the next page does.
+ */
+export function recordCompletedChapters(): void {
+  const isNewlyDone = (chapter: course.Chapter): boolean =>
+    !isShortAnswer(chapter.id) && newlyCompletedTasks(chapter) !== null;
+  const newlyDone = computed(() => currentCourse.value?.chapters.filter(isNewlyDone).length ?? 0);
+  newlyDone.subscribe((count) => count > 0 && void course.loadMap().catch(() => undefined));
 }
 
 /** Marks a chapter as begun. Later changes of the reading position appear only when the map is reloaded. */

@@ -257,6 +257,6 @@ export class ExerciseGrading {
     if (wasCut && old?.at !== state.last?.at) this.phase.value = { kind: "idle" };
     this.state.value = isSame ? { ...state, last: old } : state;
     if (!gradedExercises.peek().has(this.id)) gradedExercises.value = new Set([...gradedExercises.peek(), this.id]);
-    recordBestScore(this.id, state.best);
+    recordBestScore(this.id, state);
   }
 }

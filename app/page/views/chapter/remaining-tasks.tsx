@@ -1,9 +1,8 @@
 /** The list in a chapter's footer that links to the unanswered predictions and unfinished exercises of its main path. */
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
-import { useEffect } from "preact/hooks";
-import { chapterCompletionOf, newlyCompletedTasks, withMainTasks } from "../../../course/completion";
-import { loadMap, type Chapter } from "../../client/course";
+import { chapterCompletionOf, isUnfinished, withMainTasks } from "../../../course/completion";
+import type { Chapter } from "../../client/course";
 import { exerciseOf } from "../../../notebook/exercise";
 import type { Cell } from "../../../notebook/notebook";
 import { questionOf } from "../../../notebook/prediction";
@@ -24,9 +23,7 @@ function findRemainingTasks(cells: readonly Cell[], { predictions, exercises }: 
     const question = questionOf(cell);
     if (question !== null && unansweredIds.has(question.id)) return [{ cell: cell.id, title: question.question }];
     const exercise = exercises.find(({ id }) => id === exerciseOf(cell));
-    // `best` is the reader's best score, and `points` the maximum.
-    if (exercise === undefined || exercise.points === null || exercise.best >= exercise.points) return [];
-    return [{ cell: cell.id, title: exercise.title }];
+    return exercise !== undefined && isUnfinished(exercise) ? [{ cell: cell.id, title: exercise.title }] : [];
   });
 }
 
@@ -47,11 +44,6 @@ export function RemainingTasks({
   }).value;
   const tasks = JSON.parse(tasksJson) as Task[];
   const progress = chapterCompletionOf(chapterInfo);
-  const isNewlyDone = newlyCompletedTasks(chapterInfo) !== null;
-  useEffect(() => {
-    // Reading the map records the chapters that are done. If it fails, the next reading does.
-    if (isNewlyDone) loadMap().catch(() => {});
-  }, [isNewlyDone]);
   if (progress.exercises + progress.predictions === 0) return null;
   if (progress.done) return <p class="left-to-do is-done">✓ This chapter is done.</p>;
   if (tasks.length === 0) return null;

@@ -237,9 +237,13 @@ test.each(cases)("all views of a %s exercise agree (seed %i)", async (form, seed
     expect(comparable(await secondBrowser.exerciseState()), `a second browser ${story}`).toEqual(comparable(state));
 
     // The first page, `list` and `next` print this.
-    const listed = await standingIn((await work.attempts.all())[id], id, work.answers);
+    const listed = await standingIn((await work.attempts.all())[id], { id, points: 3 }, work.answers);
     const { best, stage, complaint, changedSinceBest, hints } = state;
-    expect([listed.best, listed.changedSinceBest], `the first page ${story}`).toEqual([best, changedSinceBest]);
+    expect([listed.best, listed.passed, listed.changedSinceBest], `the first page ${story}`).toEqual([
+      best,
+      model.best === 3,
+      changedSinceBest,
+    ]);
     if (complaint) expect(listed.complaints?.settled ?? 0, `the first page ${story}`).toBe(complaint.settled);
     else expect(listed.stage ?? 1, `the first page ${story}`).toBe(stage?.number ?? 1);
 

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { createHash } from "node:crypto";
 import { join } from "node:path";
 import { performance } from "node:perf_hooks";
-import { withForms } from "../../lib/course/grading/forms";
+import { withForms } from "../../lib/course/grading/migrations/results";
 import { messageOf } from "../../lib/base/text/error-message";
 import { counted } from "../../lib/base/text/plural";
 import { timeLimitMs } from "../../lib/course/grading/check-answer";

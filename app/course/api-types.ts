@@ -7,8 +7,8 @@
 //   POST  /course/chapters/:id/one-file            { opens?, notebook? } → the chapter as one HTML file: `opens` is
 //                                                  the URL fragment to open with; `notebook` replaces the course's text
 //   GET   /course/progress                         Progress
-//   PATCH /course/progress/:chapter                ProgressChange → ChapterProgress
-//   PUT   /course/tour                             TourProgress → TourProgress, merged with the stored one
+//   PATCH /course/progress                         some fields of Progress → Progress, with those merged into it
+//   PATCH /course/progress/:chapter                some fields of ChapterProgress → ChapterProgress; counts as a visit
 //   GET   /course/predictions                      Prediction[]
 //   GET   /course/predictions/settled              SettledPrediction[]: answered predictions, in the course's order
 //   PUT   /course/predictions/:id                  NewPrediction → Prediction (id percent-encoded: "05-two-generals/x")
@@ -53,8 +53,13 @@ import type {
   ExerciseResult,
   LadderStep,
 } from "../../lib/course/grading/result";
+import type { Prediction } from "./records/prediction";
+import type { ChapterProgress, Progress } from "./records/progress";
 
 export type { CheckProgress, ExerciseResult };
+export type { PracticeAttempt } from "./records/practice-attempt";
+export type { NewPrediction, Prediction } from "./records/prediction";
+export type { ChapterProgress, LastReadPosition, Progress, TourProgress } from "./records/progress";
 
 /** The options with which the page requests a check of an answer. */
 export type CheckRequest = Pick<CheckProgressOptions, "onProgress" | "onFirstResult" | "signal">;
@@ -74,49 +79,6 @@ export interface ErrorBody {
   readonly reason: string;
 }
 
-/** The reader's progress in all chapters, stored in .distlab/progress.json. */
-export interface Progress {
-  /** By chapter id. Only chapters that were opened have an entry. */
-  readonly chapters: Readonly<Record<string, ChapterProgress>>;
-  readonly leftOff: LastReadPosition | null;
-  /** Missing until the reader has begun the tour. */
-  readonly tour?: TourProgress | undefined;
-}
-
-/** The position at which the reader stopped reading. */
-export interface LastReadPosition {
-  /** The chapter's id. */
-  readonly chapter: string;
-  /** The id of the cell that was in view or in use; null is the chapter's top. */
-  readonly cell: string | null;
-  /** When the reader was last there (ISO 8601). */
-  readonly at: string;
-}
-
-/** The reader's progress on the tour "One evening", by the ids of its steps. */
-export interface TourProgress {
-  /** Null while the reader is not following the tour. */
-  readonly current: string | null;
-  readonly done: readonly string[];
-  /** When the reader last went to a step or left the tour (ISO 8601); empty if that is not known. */
-  readonly at: string;
-}
-
-export interface ChapterProgress {
-  /** When the chapter was first opened (ISO 8601). `lastAt` is the time of the latest visit. */
-  readonly openedAt: string;
-  readonly lastAt: string;
-  /** The id of the cell at which the reader stopped; null is the chapter's top. */
-  readonly cell: string | null;
-  /** Ids of the code cells that were run at least once. */
-  readonly ran: readonly string[];
-  /** When the reader last ran a cell here. */
-  readonly ranAt?: string;
-  readonly finished: boolean;
-  /** When the reader last chose to go on here, with `distlab next CHAPTER`. */
-  readonly chosenAt?: string;
-}
-
 /** The hydration data of a prerendered chapter page (app/page/prerender/main.tsx). */
 export interface ChapterHydrationData {
   /** The chapter's id. */
@@ -129,25 +91,14 @@ export interface ChapterHydrationData {
   readonly exercises: readonly { readonly file: ExerciseFile; readonly state: ExerciseState | null }[];
 }
 
-/** A partial update of `ChapterProgress`: omitted fields are unchanged, and `ran` is added to the stored list. */
-export interface ProgressChange {
-  readonly cell?: string | null;
-  readonly ran?: readonly string[];
-  readonly finished?: boolean;
-  readonly isChosen?: boolean;
-}
-
 /** The course's table of contents, with the reader's progress. */
-export interface CourseMap {
+export interface CourseMap extends Omit<Progress, "chapters"> {
   readonly title: string;
   /** The URL of the published course, with a trailing slash; null if it is not published. */
   readonly homepage?: string | null;
   /** The weeks of the teacher's course.json. Omitted without that file. */
   readonly weeks?: readonly Week[] | undefined;
   readonly chapters: readonly Chapter[];
-  readonly leftOff: LastReadPosition | null;
-  /** Missing until the reader has begun the tour. */
-  readonly tour?: TourProgress | undefined;
   /** Names the notebooks and records that cannot be read, and says what follows. Omitted if there are none. */
   readonly warnings?: readonly string[];
 }
@@ -423,36 +374,6 @@ export interface ContentsConflict extends ErrorBody {
   readonly reason: "conflict";
   /** The file's current version; null if the file was deleted. */
   readonly current: { readonly hash: string; readonly last_modified: string } | null;
-}
-
-export interface NewPrediction {
-  readonly answer: string | number | boolean | null;
-  /** The reader's confidence, from 0 to 1. */
-  readonly confidence: number;
-}
-
-/** The reader's answer to a prediction question, stored in .distlab/predictions.json. */
-export interface Prediction extends NewPrediction {
-  readonly id: string;
-  /** When the question was answered (ISO 8601). A prediction is not changed afterwards. */
-  readonly at: string;
-}
-
-/** An answer to a generated problem, or to a prediction that was asked again; stored in .distlab/practice.json. */
-export interface PracticeAttempt {
-  /** The id of the kind of problem, or of the prediction. */
-  readonly id: string;
-  /** The problem's own data, not yet validated. Missing for a prediction. */
-  readonly given?: unknown;
-  /** The chosen choices. Empty if the reader asked to be shown the answer. */
-  readonly answer: readonly string[];
-  readonly isRight: boolean;
-  /** Whether the problem was one of a round in its chapter, and not from a review, a link or "Another like this". */
-  readonly isInRound: boolean;
-  /** In a round in the page: how many problems of the kind's rounds came before this one. */
-  readonly place?: number | undefined;
-  /** ISO 8601. */
-  readonly at: string;
 }
 
 /** An entry of the search index, with its location in a chapter. */

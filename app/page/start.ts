@@ -3,7 +3,7 @@ import { computed, effect } from "@preact/signals";
 import { h, hydrate, render } from "preact";
 import type { ChapterHydrationData } from "../course/api-types";
 import { frameAddress, loadServer, openServerKernel } from "./client/backend";
-import { changeTour } from "./client/course";
+import { mergeProgress } from "./client/course";
 import { isSite } from "./client/site/site";
 import { prepareAnnouncer } from "./announcer";
 import { loadMath } from "./prose/math";
@@ -91,7 +91,7 @@ function storeTourWithWork(): void {
   effect(() => void (saved.value && adoptEveningProgress(saved.value)));
   effect(() => {
     const unsaved = canStore.value ? unsavedEveningProgress(saved.value) : null;
-    if (unsaved !== null) changeTour(unsaved).catch(() => undefined);
+    if (unsaved !== null) mergeProgress({ tour: unsaved }).catch(() => undefined);
   });
 }
 

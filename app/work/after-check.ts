@@ -16,8 +16,7 @@ import {
 } from "../../lib/course/grading/stages";
 import type { LastCheck } from "../course/api-types";
 import { fingerprintOf } from "../notebook/fingerprint";
-import { latestCheckOf, type AttemptRecord } from "./attempt-record";
-import { higherBest } from "./best-text";
+import { higherBest, latestCheckOf, type AttemptRecord } from "./attempt-record";
 import { recordFor, standingOf, type AnswerText, type ExerciseOutline } from "./standing";
 
 const maxStoredAttempts = 50;
@@ -173,10 +172,8 @@ export function withHistory(judged: ExerciseResult, { exercise, text, before, at
   const { current = Infinity } = result.ladder;
   // Under `--stage`, the result's own steps end early.
   const steps = stepsOf(exercise.stages);
-  const { step, stage } = recordFor(exercise, before, text);
+  const { step: furthest, stage } = recordFor(exercise, before, text);
   const { ticks, complaint } = standingOf(exercise, before, text);
-  // Up to release 0.11.0, a pass did not raise `step`.
-  const furthest = complaint?.settled === steps.length ? steps.length : step;
   const isPastAllSteps = stage > (steps.at(-1)?.stage ?? 0);
   const settledBefore = ticks.steps.flatMap((tick, index) => (tick === "passed" ? [index + 1] : []));
   const history = { ...(current < furthest && !isPastAllSteps && { furthest }), ...(complaint && { settledBefore }) };

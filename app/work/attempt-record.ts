@@ -1,70 +1,72 @@
 /**
- * What .distlab/exercises.json stores for one exercise. `attemptRecordOf` reads an entry of any release, so that no other
- * file knows the older fields. after-check.ts writes a check into a record, and standing.ts interprets it.
+ * Describes what .distlab/exercises.json stores for one exercise. after-check.ts writes a check into a record, and
+ * standing.ts interprets it. In a merge, the newer record is the one whose answer the learner goes on with.
  */
-import { isQuick, isStaged, withForm } from "../../lib/course/grading/forms";
 import type { StageCheckOptions } from "../../lib/course/grading/processes/messages";
 import type { MeasuredAttempt } from "../../lib/course/grading/result";
-import { isStopped } from "../../lib/course/grading/stages";
 import type { CheckedVersion, LastCheck } from "../course/api-types";
-import { isJsonFields, type JsonFields } from "./json-fields";
+import * as is from "../course/records/fields";
 
-export interface AttemptRecord {
-  /** The points of `last`. `best` is the highest score so far. */
-  readonly score: number;
-  readonly best: number;
-  /** The latest text that earned `best`. Missing without points, and in records up to release 0.12.0. */
-  readonly bestText?: string | undefined;
+export const storedCheck = is.objectWith<LastCheck>({
+  at: is.text,
+  version: is.text,
+  result: is.objectWith({ checks: is.listOf(is.objectWith({})), problems: is.listOf(is.text) }),
+});
+
+const measuredAttempt = is.objectWith<MeasuredAttempt & { readonly version: string }>({
+  measures: is.listOf(is.objectWith({})),
+});
+
+/** The merge rule of a count that only has a meaning in this copy of the course. */
+const own = (mine: number): number => mine;
+
+export const attemptRecord = is.record({
+  /** The points of `last`. */
+  score: is.withDefault(is.count, 0),
+  /** The highest score so far, and the latest text that earned it, if that is known. `higherBest` merges the two. */
+  best: is.withDefault(is.count, 0),
+  bestText: is.optional(is.text),
   /** The maximum score at the last check. The course's current maximum may differ. */
-  readonly maxScore: number;
+  maxScore: is.withDefault(is.count, 0),
   /** The numbers of the open hints, in the order of opening, by list: "exercise", "stage 2" or "complaint 3". */
-  readonly openHints: { readonly [list: string]: readonly number[] };
+  openHints: is.withDefault(is.tableOf(is.setOf(is.count)), {}),
   /** Whether the solution was shown before the exercise was passed. */
-  readonly solutionShown: boolean;
+  solutionShown: is.withDefault(is.flag, false, is.highest),
   /** The last check that reached its verdict. The ticks come from it. */
-  readonly last: LastCheck | null;
+  last: is.nullable(storedCheck, is.newest),
   /** The result of the first runs of a check after `last`, which is still running or has ended early. */
-  readonly firstRuns: LastCheck | null;
+  firstRuns: is.nullable(storedCheck, is.newest),
   /** A check after those two that has no verdict, because the answer did not load or ran out of time. */
-  readonly unfinished: LastCheck | null;
+  unfinished: is.nullable(storedCheck, is.newest),
   /** How often an import has replaced the answer. A check during which this changes gives only points. */
-  readonly imports: number;
+  imports: is.withDefault(is.count, 0, own),
   /** How often the answer was reset. A check during which this changes does not end the reset. */
-  readonly resets: number;
+  resets: is.withDefault(is.count, 0, own),
   /** The version of the text that a reset has replaced. Null again once that text is back, or another has a verdict. */
-  readonly versionBeforeReset: string | null;
+  versionBeforeReset: is.nullable(is.text, is.newest),
 
   // Only an exercise with stages changes the remaining fields.
   /** The stage whose hints the learner gets in a lab or a design. */
-  readonly stage: number;
+  stage: is.withDefault(is.count, 1),
   /** The furthest step or complaint that a check has opened; 0 if none. */
-  readonly step: number;
+  step: is.withDefault(is.count, 0),
   /** Each check's last failing run, by check name. The grader gets these runs back at the next check. */
-  readonly kept: NonNullable<StageCheckOptions["kept"]>;
+  kept: is.withDefault(is.objectWith<NonNullable<StageCheckOptions["kept"]>>({}), {}),
   /** The measurements of each answer version that had any, oldest first. */
-  readonly attempts: readonly (MeasuredAttempt & { readonly version: string })[];
+  attempts: is.withDefault(is.listOf(measuredAttempt), []),
   /** Each checked version of the answer, with the number of stages that it passed, oldest first. */
-  readonly checked: readonly CheckedVersion[];
-}
+  checked: is.withDefault(is.listOf(is.objectWith<CheckedVersion>({})), []),
+});
 
-export const emptyRecord: AttemptRecord = {
-  score: 0,
-  best: 0,
-  maxScore: 0,
-  openHints: {},
-  solutionShown: false,
-  last: null,
-  firstRuns: null,
-  unfinished: null,
-  imports: 0,
-  resets: 0,
-  versionBeforeReset: null,
-  stage: 1,
-  step: 0,
-  kept: {},
-  attempts: [],
-  checked: [],
-};
+export type AttemptRecord = is.ValueOf<typeof attemptRecord>;
+
+/** Attempt records by exercise id. */
+export type AttemptRecords = { readonly [id: string]: AttemptRecord };
+
+export const emptyRecord: AttemptRecord = attemptRecord.read({}, () => {})!;
+
+/** Completes some of a record's fields with the defaults. Anything but an object gives `emptyRecord`. */
+export const attemptRecordOf = (entry: unknown): AttemptRecord => attemptRecord.read(entry, () => {}) ?? emptyRecord;
 
 /** The fields of `AttemptRecord` that hold a check. */
 export const checkFields = ["unfinished", "firstRuns", "last"] as const;
@@ -73,119 +75,28 @@ export const checkFields = ["unfinished", "firstRuns", "last"] as const;
 export const latestCheckOf = ({ unfinished, firstRuns, last }: AttemptRecord): LastCheck | null =>
   unfinished ?? firstRuns ?? last;
 
-/** The fields that releases up to 0.13.0 wrote in place of `openHints` and `versionBeforeReset`. */
-interface FormerFields {
-  /** The hints up to this number were open, and so were those in `hintsOpened`. */
-  readonly hintsShown?: number;
-  readonly hintsOpened?: readonly number[];
-  /** The count of open hints, by the number of the stage or complaint. */
-  readonly stageHints?: { readonly [stage: string]: number };
-  readonly complaintHints?: { readonly [complaint: string]: number };
-  readonly wasReset?: boolean;
-  /** Written only by release 0.11.0: the complaint that the learner worked on. */
-  readonly complaint?: number;
+type Best = Pick<AttemptRecord, "best" | "bestText">;
+
+/** The higher of two best scores, with its text. Of equal scores, `later` wins if it has a text. */
+export function higherBest(earlier: Best, later: Best): Best {
+  const isLater = later.best > earlier.best || (later.best === earlier.best && later.bestText !== undefined);
+  const { best, bestText } = isLater ? later : earlier;
+  return { best, bestText: best > 0 ? bestText : undefined };
 }
 
-type Test = (value: unknown) => boolean;
-
-const isNumber: Test = (value) => typeof value === "number" && value >= 0;
-const isString: Test = (value) => typeof value === "string";
-const isBoolean: Test = (value) => typeof value === "boolean";
-const listOf =
-  (isItem: Test): Test =>
-  (value) =>
-    Array.isArray(value) && value.every(isItem);
-const tableOf =
-  (isItem: Test): Test =>
-  (value) =>
-    isJsonFields(value) && Object.values(value).every(isItem);
-const having =
-  (tests: Readonly<Record<string, Test>>): Test =>
-  (value) =>
-    isJsonFields(value) && Object.entries(tests).every(([field, isValid]) => isValid(value[field]));
-const isCheck = having({
-  at: isString,
-  version: isString,
-  result: having({ checks: listOf(isJsonFields), problems: listOf(isString) }),
-});
-
-const testsByField: Record<keyof AttemptRecord | keyof FormerFields, Test> = {
-  score: isNumber,
-  best: isNumber,
-  bestText: isString,
-  maxScore: isNumber,
-  openHints: tableOf(listOf(isNumber)),
-  solutionShown: isBoolean,
-  last: isCheck,
-  firstRuns: isCheck,
-  unfinished: isCheck,
-  imports: isNumber,
-  resets: isNumber,
-  versionBeforeReset: isString,
-  stage: isNumber,
-  step: isNumber,
-  kept: isJsonFields,
-  attempts: listOf(having({ measures: listOf(isJsonFields) })),
-  checked: listOf(isJsonFields),
-  hintsShown: isNumber,
-  hintsOpened: listOf(isNumber),
-  stageHints: tableOf(isNumber),
-  complaintHints: tableOf(isNumber),
-  wasReset: isBoolean,
-  complaint: isNumber,
-};
-
-/** The fields of an entry that have the wrong type, as after an edit by hand. `attemptRecordOf` ignores them. */
-export const damagedFieldsOf = (entry: JsonFields): readonly string[] =>
-  Object.entries(testsByField).flatMap(([field, isValid]) =>
-    (entry[field] ?? null) === null || isValid(entry[field]) ? [] : [field],
-  );
-
-/** Reads an entry of exercises.json. Anything but an object gives `emptyRecord`. */
-export function attemptRecordOf(entry: unknown): AttemptRecord {
-  if (!isJsonFields(entry)) return emptyRecord;
-  const damaged = damagedFieldsOf(entry);
-  const valid = Object.entries(entry).filter(([field, value]) => (value ?? null) !== null && !damaged.includes(field));
-  const record = { ...emptyRecord, ...Object.fromEntries(valid) } as AttemptRecord & FormerFields;
-  return "openHints" in entry ? record : migrated(record);
-}
-
-/** No list has more hints, and a larger count in a record must not fill the memory. */
-const maxHints = 100;
-
-const numbersUpTo = (count: number): readonly number[] =>
-  Array.from({ length: Math.min(count, maxHints) }, (_, index) => index + 1);
-
-/** Converts a record of a release up to 0.13.0. */
-function migrated(old: AttemptRecord & FormerFields): AttemptRecord {
-  const {
-    hintsShown = 0,
-    hintsOpened = [],
-    stageHints = {},
-    complaintHints = {},
-    wasReset,
-    complaint,
-    ...record
-  } = old;
-  const lists = [
-    ["exercise", [...new Set([...hintsOpened, ...numbersUpTo(hintsShown)])]] as const,
-    ...Object.entries(stageHints).map(([number, count]) => [`stage ${number}`, numbersUpTo(count)] as const),
-    ...Object.entries(complaintHints).map(([number, count]) => [`complaint ${number}`, numbersUpTo(count)] as const),
-  ];
-  const check = old.last && { ...old.last, result: withForm(old.last.result) };
+/**
+ * @param mine undefined if this copy of the course has no record of the exercise
+ * @param isImported whether the other copy's answer was imported, in which case its checks are used too
+ */
+export function mergeAttempt(
+  mine: AttemptRecord | undefined,
+  theirs: AttemptRecord,
+  isImported: boolean,
+): AttemptRecord {
+  const old = mine ?? emptyRecord;
   return {
-    ...record,
-    openHints: Object.fromEntries(lists.filter(([, numbers]) => numbers.length > 0)),
-    versionBeforeReset: wasReset ? (check?.version ?? "") : null,
-    // A passed `--stage` check overwrote `complaint`, but left `step`.
-    step: check?.result.passed ? old.step : (complaint ?? old.step),
-    last: null,
-    ...(check && { [fieldFor(check)]: check }),
+    ...attemptRecord.merge(old, theirs, isImported || mine === undefined),
+    ...(isImported ? higherBest(old, theirs) : higherBest(theirs, old)),
+    imports: old.imports + Number(isImported),
   };
-}
-
-/** Up to release 0.12.0, every check was stored as `last`. */
-function fieldFor({ result }: LastCheck): (typeof checkFields)[number] {
-  if (isStaged(result) && (result.problems.length > 0 || result.checks.some(isStopped))) return "unfinished";
-  return isQuick(result) ? "firstRuns" : "last";
 }

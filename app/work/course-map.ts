@@ -74,7 +74,10 @@ export async function courseMapWithProgress(
   { answers, records, scores }: ProgressSources,
   notebookWarnings: readonly string[] = [],
 ): Promise<CourseMap> {
-  const [progress, predictions] = await Promise.all([records.progress(), records.predictions()]);
+  const [{ chapters: progressByChapter, ...progress }, predictions] = await Promise.all([
+    records.progress(),
+    records.predictions(),
+  ]);
   const exerciseWithProgress = async ({
     hasFile,
     ...info
@@ -86,7 +89,7 @@ export async function courseMapWithProgress(
   const predictedAt = new Map(predictions.map(({ id, at }) => [id, at]));
   const chapters = chapterInfos.map(async ({ questions, ...info }) => {
     const exercises = await Promise.all(info.exercises.map(exerciseWithProgress));
-    const own = progress.chapters[info.id] ?? null;
+    const own = progressByChapter[info.id] ?? null;
     const times = [
       own?.ranAt,
       own?.chosenAt,
@@ -108,9 +111,8 @@ export async function courseMapWithProgress(
   const warnings = [...notebookWarnings, ...(await records.warnings())];
   return {
     ...course,
+    ...progress,
     chapters: await records.withEarnedTasks(await Promise.all(chapters)),
-    leftOff: progress.leftOff,
-    ...(progress.tour && { tour: progress.tour }),
     ...(warnings.length > 0 && { warnings }),
   };
 }

@@ -49,7 +49,7 @@ export const hintsOfExercise = (hints: readonly string[], record: AttemptRecord)
 export const hintsOfStage = (number: number, { hints }: Stage, record: AttemptRecord): HintList =>
   hintList(`stage ${number}`, hints, record);
 
-/** @param stage the complaint's stage. Up to release 0.10.0, a repair's hints were opened by stage, and those stay open */
+/** @param stage the complaint's stage. If the course has turned a lab into this repair, the stage's open hints stay open */
 export const hintsOfComplaint = (complaint: LadderStep, record: AttemptRecord, stage?: Stage): HintList =>
   hintList(
     `complaint ${complaint.number}`,

@@ -1,35 +1,30 @@
 /** Stores the reader's chapter progress, predictions (answers to the questions asked before a cell runs) and practice. */
-import type {
-  ChapterProgress,
-  NewPrediction,
-  PracticeAttempt,
-  Prediction,
-  Progress,
-  ProgressChange,
-  TourProgress,
-} from "../course/api-types";
+import type { ChapterProgress, NewPrediction, PracticeAttempt, Prediction, Progress } from "../course/api-types";
 import { newlyCompletedTasks, type ChapterTasks } from "../course/completion";
 import { isShortAnswer } from "../course/notebook-ids";
-import { doneRecordOf, readEarnedTasks, stateOfRecord } from "./completed-tasks";
-import { attemptsIn, withAttempts } from "./practice";
-import { isPrediction, applyProgressChange, mergeTours, parseProgress } from "./progress";
+import { entryOf } from "../course/records/fields";
+import { progress } from "../course/records/progress";
+import { doneRecordOf, readEarnedTasks } from "./completed-tasks";
+import { attemptsIn, withAttempt } from "./practice";
+import { applyProgressChange } from "./progress";
 import { WorkRecord, type SaveErrorHandler } from "./json-file";
-import { recordWarnings } from "./read-record";
-import { donePath, practicePath, predictionsPath, progressPath } from "./record-paths";
+import { openRecord } from "./learners-records";
+import { readRecord, recordWarnings } from "./read-record";
+import { doneFile, learnersFiles, practiceFile, predictionsFile, progressFile } from "./record-files";
 import type { Store } from "./store";
 
 export class ProgressRecords {
-  private readonly progressRecord: WorkRecord;
-  private readonly predictionRecord: WorkRecord;
-  private readonly practiceRecord: WorkRecord;
+  private readonly progressRecord: WorkRecord<Progress>;
+  private readonly predictionRecord: WorkRecord<Readonly<Record<string, Prediction>>>;
+  private readonly practiceRecord: WorkRecord<Readonly<Record<string, PracticeAttempt>>>;
 
   constructor(
     private readonly store: Store,
     onSaveError: SaveErrorHandler = () => {},
   ) {
-    this.progressRecord = new WorkRecord(store, progressPath, onSaveError);
-    this.predictionRecord = new WorkRecord(store, predictionsPath, onSaveError);
-    this.practiceRecord = new WorkRecord(store, practicePath, onSaveError);
+    this.progressRecord = openRecord(store, progressFile, onSaveError);
+    this.predictionRecord = openRecord(store, predictionsFile, onSaveError);
+    this.practiceRecord = openRecord(store, practiceFile, onSaveError);
   }
 
   /**
@@ -50,10 +45,9 @@ export class ProgressRecords {
       const tasks = isShortAnswer(chapter.id) ? null : newlyCompletedTasks(chapter);
       return tasks === null ? [] : [[chapter.id, [tasks]] as const];
     });
-    const state = await stateOfRecord(this.store);
-    if (state !== "damaged" && (news.length > 0 || (Object.keys(earned).length > 0 && state === "outdated")))
+    if (news.length > 0 && (await readRecord(this.store, doneFile)).state !== "unreadable")
       // Where nothing can be written, the next call finds the same again.
-      await new WorkRecord(this.store, donePath, () => {}).change((old) => ({
+      await new WorkRecord(this.store, doneFile, () => {}).change((old) => ({
         next: doneRecordOf(old, earned, Object.fromEntries(news)),
         result: null,
       }));
@@ -62,41 +56,41 @@ export class ProgressRecords {
 
   /** Names the records that cannot be read, and the backups of those that were replaced. */
   warnings(): Promise<readonly string[]> {
-    return recordWarnings(this.store);
+    return recordWarnings(this.store, learnersFiles);
   }
 
-  async progress(): Promise<Progress> {
-    return parseProgress(await this.progressRecord.read());
+  progress(): Promise<Progress> {
+    return this.progressRecord.read();
   }
 
-  /** Records a visit to a chapter now, and applies a change to its progress. */
-  changeProgress(chapter: string, change: ProgressChange): Promise<ChapterProgress> {
+  /** Records a visit to a chapter now, and merges `change` into its progress. */
+  changeProgress(chapter: string, change: Partial<ChapterProgress>): Promise<ChapterProgress> {
     const at = new Date().toISOString();
-    return this.progressRecord.change((fields) => {
-      const next = applyProgressChange(parseProgress(fields), chapter, change, at);
+    return this.progressRecord.change((old) => {
+      const next = applyProgressChange(old, chapter, change, at);
       return { next, result: next.chapters[chapter]! };
     });
   }
 
-  changeTour(tour: TourProgress): Promise<TourProgress> {
-    return this.progressRecord.change((fields) => {
-      const old = parseProgress(fields);
-      const result = mergeTours(old.tour, tour);
-      return { next: { ...old, tour: result }, result };
+  /** Merges `change` into the stored progress, and returns the result. */
+  mergeProgress(change: Partial<Progress>): Promise<Progress> {
+    return this.progressRecord.change((old) => {
+      const next = progress.withChange(old, change);
+      return { next, result: next };
     });
   }
 
   async predictions(): Promise<Prediction[]> {
-    return Object.values(await this.predictionRecord.read()).filter(isPrediction);
+    return Object.values(await this.predictionRecord.read());
   }
 
   /** Records a prediction, unless its question is already answered. Returns the stored prediction. */
   predict(id: string, prediction: NewPrediction): Promise<Prediction> {
     const at = new Date().toISOString();
     return this.predictionRecord.change((old) => {
-      const existing = old[id];
-      if (isPrediction(existing)) return { next: old, result: existing };
-      const result: Prediction = { id, ...prediction, at };
+      const existing = entryOf(old, id);
+      if (existing !== undefined) return { next: old, result: existing };
+      const result: Prediction = { ...prediction, id, at };
       return { next: { ...old, [id]: result }, result };
     });
   }
@@ -107,7 +101,7 @@ export class ProgressRecords {
   }
 
   addPracticeAttempt(attempt: PracticeAttempt): Promise<PracticeAttempt> {
-    return this.practiceRecord.change((old) => ({ next: withAttempts(old, [attempt]), result: attempt }));
+    return this.practiceRecord.change((old) => ({ next: withAttempt(old, attempt), result: attempt }));
   }
 
   /**
@@ -116,7 +110,7 @@ export class ProgressRecords {
    */
   deletePredictions(predicate: (prediction: Prediction) => boolean): Promise<readonly Prediction[]> {
     return this.predictionRecord.change((old) => {
-      const deleted = Object.values(old).filter(isPrediction).filter(predicate);
+      const deleted = Object.values(old).filter(predicate);
       const ids = new Set(deleted.map(({ id }) => id));
       return { next: Object.fromEntries(Object.entries(old).filter(([id]) => !ids.has(id))), result: deleted };
     });

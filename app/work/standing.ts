@@ -74,10 +74,10 @@ export const undoesReset = ({ versionBeforeReset, last, firstRuns }: AttemptReco
  */
 export function recordFor(exercise: ExerciseOutline, record: AttemptRecord, text: AnswerText | null): AttemptRecord {
   const { form, stages = [] } = exercise;
-  // The course may have changed the exercise since, and release 0.10.0 stored a repair's result like a lab's.
+  // The course may have changed the exercise since, for example from a lab into a repair.
   const adapted = (check: LastCheck | null): LastCheck | null => {
     if (check === null || isStaged(check.result) !== hasStages(exercise)) return null;
-    // Up to release 0.12.0, a check under `--stage` was stored too. Its pass would read as a pass of all stages.
+    // The pass of a check that played fewer stages would read as a pass of all.
     if (isStaged(check.result) && check.result.stages.length < stages.length) return null;
     return { ...check, result: { ...check.result, form } as ExerciseResult };
   };
@@ -146,12 +146,12 @@ function labPosition(stages: readonly Stage[], record: AttemptRecord): Position 
 function repairPosition(stages: readonly Stage[], record: AttemptRecord): Position {
   const complaints = stepsOf(stages);
   const ticks = ticksWithFirstRuns(record, (result) => {
-    // Release 0.10.0 stored no ladder, and played a stage's runs in another order.
+    // A check without a ladder, as of a lab that has become this repair, did not play complaint by complaint.
     const wasInOrder = ladderOf(result) !== undefined;
     return ticksOf(complaints, result.checks, wasInOrder).steps.map(({ state }) => state);
   });
   const firstWith = (tick: Tick): LadderStep | undefined => complaints[ticks.indexOf(tick)];
-  // Only a record up to release 0.11.0 can have a position without ticks.
+  // The position outlasts a check that `recordFor` has dropped.
   const withoutTicks =
     complaints[record.step - 1] ?? complaints.find(({ stage }) => stage === record.stage) ?? complaints[0]!;
   const { number, goal, stage } =

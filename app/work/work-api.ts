@@ -16,11 +16,10 @@ import type {
   NewPrediction,
   PracticeAttempt,
   Prediction,
-  ProgressChange,
+  Progress,
   SettledPrediction,
   ReferenceSolution,
   AnswerTypeError,
-  TourProgress,
 } from "../course/api-types";
 import type { ReleaseRecords } from "../course/earlier-chapter-versions";
 import type { ExerciseSaveResult } from "./answers";
@@ -41,9 +40,10 @@ export interface ReadersWork {
   searchEntries(): Promise<readonly SearchIndexEntry[]>;
   /** Loads each chapter's "Summary" section. */
   summaries(): Promise<readonly ChapterSummary[]>;
-  changeProgress(chapter: string, change: ProgressChange): Promise<ChapterProgress>;
-  /** Merges progress on the tour into the stored one, and returns the result. */
-  changeTour(tour: TourProgress): Promise<TourProgress>;
+  /** Records a visit to a chapter, and merges `change` into its progress. */
+  changeProgress(chapter: string, change: Partial<ChapterProgress>): Promise<ChapterProgress>;
+  /** Merges `change` into the stored progress, and returns the result. */
+  mergeProgress(change: Partial<Progress>): Promise<Progress>;
 
   predictions(): Promise<readonly Prediction[]>;
   /** The reader's predictions, with the correct answers. */

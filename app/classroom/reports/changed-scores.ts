@@ -5,7 +5,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { withForms } from "../../../lib/course/grading/forms";
+import { withForms } from "../../../lib/course/grading/migrations/results";
 import type { ExerciseResult, SubmissionResult } from "../../../lib/course/grading/result";
 
 /** The learners' results in the last reports; none if those are missing or damaged. */

@@ -47,7 +47,7 @@ async function showNextSteps(arg: string | undefined, context: Context): Promise
   // Record the named chapter as chosen, so that a later `next` or `hint`, and the home page, go on from it too.
   if (arg !== undefined && chapter !== undefined) {
     const records = new ProgressRecords(new DiskStore(courseFoldersOf(context)), saveFailureReporter(context));
-    await records.changeProgress(chapter.id, { isChosen: true });
+    await records.changeProgress(chapter.id, { chosenAt: new Date().toISOString() });
   }
   await showExercise(id, standing, context);
 }

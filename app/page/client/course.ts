@@ -41,7 +41,7 @@ export const loadSearchEntries = delegate("searchEntries");
 /** Loads the summaries of all chapters. */
 export const summaries = delegate("summaries");
 export const changeProgress = delegate("changeProgress");
-export const changeTour = delegate("changeTour");
+export const mergeProgress = delegate("mergeProgress");
 /** Loads the reader's predictions: answers to questions about what a cell will show. */
 export const predictions = delegate("predictions");
 /** Loads the reader's predictions together with the correct answers. */

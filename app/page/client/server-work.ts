@@ -69,7 +69,7 @@ export const serverWork: ReadersWork = {
   searchEntries: () => requestJson("course/search"),
   changeProgress: (chapter, body) =>
     requestJson(`course/progress/${encodeURIComponent(chapter)}`, "PATCH", { body, keepalive: true }),
-  changeTour: (body) => requestJson("course/tour", "PUT", { body, keepalive: true }),
+  mergeProgress: (body) => requestJson("course/progress", "PATCH", { body, keepalive: true }),
 
   predictions: () => requestJson("course/predictions"),
   // The reader's predictions, with the correct answers.

@@ -42,15 +42,14 @@ function serializeShadowRoots(root: HTMLElement): void {
   }
 }
 
-/** Fields left out of the cache key: reading times and positions, which do not affect the markup. */
-const timeFields = ["at", "openedAt", "lastAt", "ranAt", "chosenAt", "checkedAt", "workedAt"];
-const ignoredFields = new Set([...timeFields, "leftOff", "ran", "cell", "cells"]);
+/** Fields left out of the cache key: times (`at`, `openedAt` …) and reading positions, which do not affect the markup. */
+const ignoredField = /At$|^(?:at|leftOff|ran|cells?)$/;
 const maxCachedPages = 40;
 /** An LRU cache of rendered markup, keyed by its input. */
 const markupCache = new Map<string, string>();
 
 function markupOf(hydrationData: ChapterHydrationData, notebook: unknown): string | null {
-  const key = JSON.stringify(hydrationData, (name, value: unknown) => (ignoredFields.has(name) ? undefined : value));
+  const key = JSON.stringify(hydrationData, (name, value: unknown) => (ignoredField.test(name) ? undefined : value));
   const markup = markupCache.get(key) ?? (notebook === null ? null : renderMarkup(hydrationData, notebook));
   if (markup === null) return null;
   markupCache.delete(key);

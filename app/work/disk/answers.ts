@@ -11,6 +11,7 @@ import type { CourseFolders } from "../../course/folders";
 import { linkLibrary } from "../../course/library-symlink";
 import { DiskStore } from "./disk-store";
 import { WorkRecord, type SaveErrorHandler } from "../json-file";
+import { plainFile } from "../read-record";
 
 /**
  * The path of the learner's answer, whether or not it exists.
@@ -55,7 +56,7 @@ export async function prepareAnswers(
   onSaveError: SaveErrorHandler = () => {},
 ): Promise<readonly string[]> {
   if (folders.learner === folders.course) return [];
-  const record = new WorkRecord(new DiskStore(folders), ".distlab/stubs.json", onSaveError);
+  const record = new WorkRecord(new DiskStore(folders), plainFile(".distlab/stubs.json"), onSaveError);
   const storedDigests = await record.read();
   const currentDigests: Record<string, string> = {};
   const notices: string[] = [];

@@ -5,7 +5,7 @@ import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { chapterDigestsOf, isChapter, shortDigest } from "./chapter-file";
 import type { ChapterDigests } from "../chapter-digests";
-import { readRecord } from "../read-record";
+import { plainFile, readRecord } from "../read-record";
 import { DiskStore } from "./disk-store";
 import { decodeUtf8 } from "../../course/encoding";
 import { digest, withPathLock, backUpContent, makeFolder, readIfPresent, writeAtomically } from "./files";
@@ -101,7 +101,8 @@ export class ChapterCopies implements ChapterCopyStorage {
   digest = shortDigest;
 
   async readBase(name: string): Promise<CopyBase | null> {
-    const base = await readRecord(new DiskStore(this.folders), `${copiesFolder}/${name}.base.json`).catch(() => null);
+    const file = plainFile(`${copiesFolder}/${name}.base.json`);
+    const base = (await readRecord(new DiskStore(this.folders), file).catch(() => null))?.value;
     return isObject(base?.["cells"]) ? (base as unknown as CopyBase) : null;
   }
 

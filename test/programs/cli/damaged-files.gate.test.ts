@@ -108,7 +108,7 @@ describe("a file that cannot be read", () => {
     const text = '{ "chapters": { "02-eight-fallacies": 5 } }';
     write(".distlab/progress.json", text);
     const { error } = await type("next", "01");
-    expect(error).toContain('progress.json cannot be read completely. The entry "02-eight-fallacies" does not');
+    expect(error).toContain("progress.json cannot be read completely: chapters > 02-eight-fallacies is 5; it must be");
     expect(read(/record is in (\S+)/.exec(error)![1]!)).toBe(text);
   });
 

@@ -174,7 +174,6 @@ describe("where both copies have something", () => {
       lastAt,
       cell: ran[0],
       ran,
-      finished: false,
     });
     const predicted = (answer: string, at: string) => ({ "05-x/one": { id: "05-x/one", answer, confidence: 0.5, at } });
     const earned = (best: number) => ({
@@ -298,7 +297,7 @@ describe("a file of saved work, from the course in a browser", () => {
   const id = "05-two-generals/find-disagreement";
   const at = "2026-12-01T10:00:00.000Z";
   const progress = {
-    chapters: { "05-two-generals": { openedAt: at, lastAt: at, cell: null, ran: ["a"], finished: false } },
+    chapters: { "05-two-generals": { openedAt: at, lastAt: at, cell: null, ran: ["a"] } },
   };
   const work = (files: Readonly<Record<string, string>>, form: unknown = 1): string => {
     const entries = Object.entries(files).map(([path, text]) => [path, { text, at }]);

@@ -93,7 +93,7 @@ test("a chapter is done when its exercises have passed, not when its cells were 
   const line = commandLine({ chapters });
   mkdirSync(join(line.root, ".distlab"));
   const at = "2026-01-01T00:00:00.000Z";
-  const ran = { openedAt: at, lastAt: at, cell: null, ran: ["a", "b"], finished: true };
+  const ran = { openedAt: at, lastAt: at, cell: null, ran: ["a", "b"] };
   const leftOff = { chapter: "05-two-generals", cell: "a", at };
   const progress = { chapters: { "05-two-generals": ran, "14-raft-election": ran }, leftOff };
   writeFileSync(join(line.root, ".distlab/progress.json"), JSON.stringify(progress));
@@ -114,7 +114,7 @@ test("a notebook without tasks, such as the gallery, has no standing, though it 
   const line = commandLine({ chapters: { "famous-failures": gallery } });
   mkdirSync(join(line.root, ".distlab"));
   const at = "2026-01-01T00:00:00.000Z";
-  const opened = { openedAt: at, lastAt: at, cell: "a", ran: ["a"], finished: true };
+  const opened = { openedAt: at, lastAt: at, cell: "a", ran: ["a"] };
   const progress = { chapters: { "famous-failures": opened }, leftOff: null };
   writeFileSync(join(line.root, ".distlab/progress.json"), JSON.stringify(progress));
   expect((await line.type("list")).out.trim()).toBe("Famous failures  45 min");

@@ -129,11 +129,11 @@ describe("progress", () => {
   it("remembers where one left off and what was run", async () => {
     await patch({ cell: "title" }, "02-eight-fallacies");
     await patch({ cell: "first-run", ran: ["first-run"] });
-    const answer = await patch({ ran: ["first-run", "second"], finished: true });
-    expect(answer.json).toMatchObject({ cell: "first-run", ran: ["first-run", "second"], finished: true });
+    const answer = await patch({ ran: ["first-run", "second"] });
+    expect(answer.json).toMatchObject({ cell: "first-run", ran: ["first-run", "second"] });
     const all = await map();
     expect(all.leftOff).toMatchObject({ chapter: id, cell: "first-run" });
-    expect(all.chapters[0]?.progress).toMatchObject({ cell: "title", ran: [], finished: false });
+    expect(all.chapters[0]?.progress).toMatchObject({ cell: "title", ran: [] });
   });
 
   it("survives a restart of the server", async () => {
@@ -151,7 +151,7 @@ describe("progress", () => {
   });
 
   it("refuses what is no progress, and a chapter that is none", async () => {
-    for (const change of [{ cell: 3 }, { ran: "all" }, { ran: [1] }, { finished: "yes" }])
+    for (const change of [{ cell: 3 }, { ran: "all" }, { ran: [1] }, { chosenAt: "soon" }])
       expect((await patch(change)).status).toBe(400);
     expect((await patch({}, "99-nothing")).status).toBe(404);
     expect((await patch({}, "..%2F..%2Fx")).status).toBe(404);

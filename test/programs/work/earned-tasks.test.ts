@@ -7,16 +7,18 @@ import { readAttempts } from "../../../app/work/attempts";
 import { mergeRecords } from "../../../app/work/merge-records";
 import { ProgressRecords } from "../../../app/work/progress-records";
 import { standingFrom } from "../../../app/work/course-map";
-import { WorkRecord } from "../../../app/work/json-file";
+import { openRecord } from "../../../app/work/learners-records";
+import { plainFile } from "../../../app/work/read-record";
 import { attemptsPath, donePath, predictionsPath } from "../../../app/work/record-paths";
 import { MemoryStore } from "../../../app/work/text-store";
 
 const chapter = "05-two-generals";
 const old = released[chapter][0]!;
 const passed = (ids: readonly string[]) => Object.fromEntries(ids.map((id) => [id, { best: 10, maxScore: 10 }]));
-const answered = (ids: readonly string[]) => Object.fromEntries(ids.map((id) => [id, { id, confidence: 1 }]));
+const answered = (ids: readonly string[]) =>
+  Object.fromEntries(ids.map((id) => [id, { id, answer: "a", confidence: 1 }]));
 const add = (store: MemoryStore, path: string, fields: object) =>
-  new WorkRecord(store, path, () => {}).change((before) => ({ next: { ...before, ...fields }, result: null }));
+  openRecord(store, plainFile(path), () => {}).change((before) => ({ next: { ...before, ...fields }, result: null }));
 
 async function earlierWork(exercises = old.exercises, predictions = old.predictions): Promise<MemoryStore> {
   const store = new MemoryStore({});

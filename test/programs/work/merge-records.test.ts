@@ -3,7 +3,6 @@ import { expect, test } from "vitest";
 import { attemptsPath, predictionsPath } from "../../../app/work/record-paths";
 import { mergeRecords } from "../../../app/work/merge-records";
 import { progressPath } from "../../../app/work/record-paths";
-import { WorkRecord } from "../../../app/work/json-file";
 import { MemoryStore } from "../../../app/work/text-store";
 
 const id = "24-build-a-store/store";
@@ -11,7 +10,7 @@ const id = "24-build-a-store/store";
 async function storeWith(stageHints: Record<number, number>): Promise<MemoryStore> {
   const store = new MemoryStore();
   const next = { [id]: { score: 0, best: 0, maxScore: 100, hintsShown: 0, solutionShown: false, stageHints } };
-  await new WorkRecord(store, attemptsPath, () => {}).change(() => ({ next, result: null }));
+  await store.write(attemptsPath, JSON.stringify(next));
   return store;
 }
 
@@ -33,7 +32,7 @@ const day = (number: number): string => `2026-12-0${number}T10:00:00.000Z`;
 const early = {
   [progressPath]: {
     chapters: {
-      a: { openedAt: day(2), lastAt: day(3), cell: "x", ran: ["x", "y"], finished: true },
+      a: { openedAt: day(2), lastAt: day(3), cell: "x", ran: ["x", "y"] },
       b: { openedAt: day(1) },
     },
     leftOff: { chapter: "b", cell: null, at: day(3) },
@@ -43,7 +42,7 @@ const early = {
 };
 const late = {
   [progressPath]: {
-    chapters: { a: { openedAt: day(1), lastAt: day(4), cell: "z", ran: ["y", "z"], finished: false } },
+    chapters: { a: { openedAt: day(1), lastAt: day(4), cell: "z", ran: ["y", "z"] } },
     leftOff: { chapter: "a", cell: "z", at: day(4) },
   },
   [predictionsPath]: { q: { id: "q", answer: "yes", confidence: 1, at: day(2) } },
@@ -67,8 +66,8 @@ test.each([
     const read = async (path: string) => JSON.parse((await mine.read(path))!.text);
     const { chapters, leftOff } = await read(progressPath);
     expect(chapters).toMatchObject({
-      a: { openedAt: day(1), lastAt: day(4), cell: "z", finished: true },
-      b: { lastAt: day(1) },
+      a: { openedAt: day(1), lastAt: day(4), cell: "z" },
+      b: { openedAt: day(1) },
     });
     expect([chapters.a.ran.toSorted(), leftOff]).toEqual([["x", "y", "z"], late[progressPath].leftOff]);
     const { openHints, ...attempt } = (await read(attemptsPath))[id];

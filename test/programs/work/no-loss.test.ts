@@ -9,6 +9,7 @@ import { DiskStore } from "../../../app/work/disk/disk-store";
 import { importLearnerWork } from "../../../app/work/disk/import-work";
 import { baseOf, isOnlyRun, mergeFile } from "../../../app/work/disk/update/merge-file";
 import { WorkRecord } from "../../../app/work/json-file";
+import { plainFile } from "../../../app/work/read-record";
 import type { Store } from "../../../app/work/store";
 import { MemoryStore } from "../../../app/work/text-store";
 import { parseMergeSide, updateChapterCopy } from "../../../app/work/update-chapter-copy";
@@ -37,7 +38,7 @@ function chapter(sources: Record<string, string>): string {
 
 test("a change that could not be written is saved with the next one", async () => {
   const store = new MemoryStore();
-  const record = new WorkRecord(store, "record.json", () => {});
+  const record = new WorkRecord(store, plainFile("record.json"), () => {});
   const add = (field: string) => record.change((old) => ({ next: { ...old, [field]: 1 }, result: null }));
   await add("before");
   vi.spyOn(store, "write").mockRejectedValueOnce(Object.assign(new Error("full"), { code: "ENOSPC" }));

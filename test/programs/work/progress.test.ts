@@ -1,18 +1,19 @@
 /** What a later visit or answer leaves of the earlier ones. */
 import { describe, expect, test } from "vitest";
-import { attemptsIn, withAttempts } from "../../../app/work/practice";
-import { applyProgressChange, parseProgress } from "../../../app/work/progress";
+import { progress } from "../../../app/course/records/progress";
+import { attemptsIn, withAttempt } from "../../../app/work/practice";
+import { applyProgressChange } from "../../../app/work/progress";
 
 const monday = "2020-01-06T10:00:00.000Z";
 const tuesday = "2020-01-07T10:00:00.000Z";
 
 describe("a chapter's progress", () => {
-  const read = applyProgressChange(parseProgress({}), "01-a", { cell: "end", ran: ["one"], finished: true }, monday);
+  const read = applyProgressChange({ chapters: {}, leftOff: null }, "01-a", { cell: "end", ran: ["one"] }, monday);
 
   test("changes only its time when the chapter is opened again", () => {
     const { chapters } = applyProgressChange(read, "01-a", {}, tuesday);
     const ran = { ran: ["one"], ranAt: monday };
-    expect(chapters["01-a"]).toEqual({ openedAt: monday, lastAt: tuesday, cell: "end", ...ran, finished: true });
+    expect(chapters["01-a"]).toEqual({ openedAt: monday, lastAt: tuesday, cell: "end", ...ran });
   });
 
   test("collects the cells that were run", () => {
@@ -27,12 +28,12 @@ describe("a chapter's progress", () => {
   });
 
   test("is read back as it was stored", () => {
-    expect(parseProgress(JSON.parse(JSON.stringify(read)))).toEqual(read);
+    expect(progress.read(JSON.parse(JSON.stringify(read)), () => {})).toEqual(read);
   });
 });
 
 test("each answer to a practice question is kept once, the oldest first", () => {
   const wrong = { id: "question", answer: ["a"], isRight: false, isInRound: false, at: monday };
   const right = { ...wrong, answer: ["b"], isRight: true, at: tuesday };
-  expect(attemptsIn(withAttempts(withAttempts({}, [wrong]), [right, wrong]))).toEqual([wrong, right]);
+  expect(attemptsIn([wrong, right, wrong].reduce(withAttempt, {}))).toEqual([wrong, right]);
 });

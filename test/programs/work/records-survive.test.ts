@@ -6,6 +6,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { DiskStore } from "../../../app/work/disk/disk-store";
 import { digest } from "../../../app/work/disk/files";
 import { WorkRecord } from "../../../app/work/json-file";
+import { plainFile } from "../../../app/work/read-record";
 import { attemptsPath } from "../../../app/work/record-paths";
 
 function learnersFolder() {
@@ -16,7 +17,7 @@ function learnersFolder() {
     const [warn, onSaveError] = [vi.fn<() => void>(), vi.fn<() => void>()];
     const store = new DiskStore({ course: learner, learner, warn });
     store.withLock = (change) => change();
-    const record = new WorkRecord(store, attemptsPath, onSaveError);
+    const record = new WorkRecord(store, { ...plainFile(attemptsPath), hasLastGoodCopy: true }, onSaveError);
     const earn = (id: string, best: number) =>
       record.change((old) => ({ next: { ...old, [id]: { best } }, result: null }));
     return { store, record, earn, warn, onSaveError };

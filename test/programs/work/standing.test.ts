@@ -2,9 +2,7 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import type { ExerciseResult } from "../../../app/course/api-types";
 import { courseMapWithProgress } from "../../../app/work/course-map";
-import { WorkRecord } from "../../../app/work/json-file";
 import { mergeRecords } from "../../../app/work/merge-records";
-import { recordWarnings } from "../../../app/work/read-record";
 import { attemptsPath } from "../../../app/work/record-paths";
 import { setbackOf, ticksOf, winsOf } from "../../../lib/course/grading/complaints";
 import type { CheckResult, LabResult, RepairResult } from "../../../lib/course/grading/result";
@@ -40,7 +38,7 @@ const notLoaded = resultOf([[failing("one")], [failing("two")]], { problems: ["a
 async function openRepair(record?: object, ownStages: readonly Stage[] = stages) {
   const { store } = await places["a learner's folder"]();
   const next = { [id]: { score: 0, best: 0, maxScore: 4, hintsShown: 0, solutionShown: false, ...record } };
-  if (record) await new WorkRecord(store, attemptsPath, () => {}).change(() => ({ next, result: null }));
+  if (record) await store.write(attemptsPath, JSON.stringify(next));
   const exercise = course();
   let judged: ExerciseResult;
   const acts: (() => Promise<unknown>)[] = [];
@@ -91,7 +89,7 @@ test("a chapter was last worked on at its last run, prediction, check or choice,
     () => records.changeProgress("05", { ran: ["a"] }),
     () => records.predict("05/q", { answer: "yes", confidence: 0.5 } as never),
     () => failAt(1),
-    () => records.changeProgress("05", { isChosen: true }),
+    () => records.changeProgress("05", { chosenAt: new Date().toISOString() }),
     () => records.changeProgress("05", { ran: ["a"] }),
   ];
   vi.useFakeTimers({ toFake: ["Date"] });
@@ -198,6 +196,11 @@ test.each([
     last: { at: "", version: "0", result },
   });
   expect([await shown(), (await attempts.state(id)).hints]).toEqual([expected, [`${expected[0]}a`]]);
+});
+
+test("a repair that 0.11.0 has passed knows how far the learner had come", async () => {
+  const { failAt } = await openRepair({ step: 1, last: { at: "", version: "0", result: withTicks(verdictsAt(4)) } });
+  expect((await failAt(1)).ladder).toMatchObject({ current: 1, furthest: 3 });
 });
 
 test("a complaint without code of its own needs none, in a copy that has the others' code", async () => {
@@ -315,9 +318,9 @@ test.each([
   ["checked", 5],
   ["complaintHints", []],
 ])("a record whose field %s is %j keeps its points, and is reported with its file", async (field, value) => {
-  const { attempts, store, failAt, shown } = await openRepair({ best: 3, [field]: value });
+  const { attempts, records, failAt, shown } = await openRepair({ best: 3, [field]: value });
   expect([await shown(), (await attempts.hint(id)).best]).toEqual(["1: no ticks", 3]);
-  expect(await recordWarnings(store)).toEqual([expect.stringContaining("exercises.json could not be read")]);
+  expect(await records.warnings()).toEqual([expect.stringContaining("exercises.json could not be read")]);
   await failAt(2);
   expect(await shown()).toBe("2: passed, failed, not reached");
 });

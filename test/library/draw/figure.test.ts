@@ -122,7 +122,7 @@ describe("in random figures, no text covers another or leaves the picture", () =
       .map(figure.intervals),
   };
 
-  test.each(Object.entries(kinds))("%s", { tags: "long" }, async (_, figures) => {
+  test.each(Object.entries(kinds))("%s", async (_, figures) => {
     const property = fc.property(figures, (one) => {
       const { wide, narrow = wide } = layoutsOf(one);
       expect([wide, narrow].flatMap(layoutFaults)).toEqual([]);

@@ -23,7 +23,7 @@ test.for([
   [1_767_000_000_001, 1],
   [1_767_000_000.25, 0.25],
   [0.9999991, 1e-7],
-] as const)("a chart keeps apart values from %d in steps of %d", { tags: "long" }, ([first, step]) => {
+] as const)("a chart keeps apart values from %d in steps of %d", ([first, step]) => {
   const rows = [0, 1, 2, 3].map((y) => ({ x: first + step * y, y }));
   const marks = chart.points(rows, { x: "x", y: "y" }).toSvg().split("mark-symbol role-mark")[1]!.split("</g>")[0]!;
   const places = [...marks.matchAll(/translate\(([-\d.e]+),/g)].map((match) => Number(match[1]));

@@ -91,7 +91,7 @@ describe("moments of effect", () => {
     };
   }
 
-  test("are within each operation and in the order, for 200 random histories", { tags: "long" }, () => {
+  test("are within each operation and in the order, for 200 random histories", () => {
     for (let seed = 1; seed <= 200; seed++) {
       const { operations, order } = random(seed);
       const times = effectTimes(operations, order, 9);

@@ -44,14 +44,10 @@ describe("AWS backoff (Brooker 2015), 100 clients, mean of 40 runs", () => {
     expect(results().exponential.completedSeconds).toBeGreaterThan(10 * results()["full jitter"].completedSeconds);
   });
 
-  test(
-    "no backoff ends first only because that server has no limit: at 2 ms a call it loses its lead",
-    { tags: "long" },
-    () => {
-      const [hasty, patient] = [mean("none", { serverMs: 2 }), mean("full jitter", { serverMs: 2 })];
-      expect(hasty.completedSeconds).toBeGreaterThan(patient.completedSeconds);
-    },
-  );
+  test("no backoff ends first only because that server has no limit: at 2 ms a call it loses its lead", () => {
+    const [hasty, patient] = [mean("none", { serverMs: 2 }), mean("full jitter", { serverMs: 2 })];
+    expect(hasty.completedSeconds).toBeGreaterThan(patient.completedSeconds);
+  });
 
   test("one client at a time never loses: two calls there and back, and no retry", () => {
     const alone = simulateContention({ clients: 1, backoff: "none", random: () => 0.25 });

@@ -40,24 +40,20 @@ describe("figure 16 of the Raft paper (ATC 2014, section 9.3), fixed delay of 3 
   const wide = lazy(() => trials([150, 200]));
   const quick = lazy(() => trials([12, 24]));
 
-  test(
-    "150–150 ms, 100 trials: no leader within 10 s (published: consistently longer than 10 s)",
-    { tags: "long" },
-    () => {
-      const shortest = trials([150, 150], 100)[0]!;
-      expect(shortest).toBeGreaterThan(10_000);
-    },
-  );
+  test("150–150 ms, 100 trials: no leader within 10 s (published: consistently longer than 10 s)", () => {
+    const shortest = trials([150, 150], 100)[0]!;
+    expect(shortest).toBeGreaterThan(10_000);
+  });
 
-  test("150–155 ms: median within 10% of the published 287 ms", { tags: "long" }, () => {
+  test("150–155 ms: median within 10% of the published 287 ms", () => {
     expect(Math.abs(median(narrow()) / 287 - 1)).toBeLessThan(0.1);
   });
 
-  test("150–200 ms: the worst of 1000 within 15% of the published 513 ms", { tags: "long" }, () => {
+  test("150–200 ms: the worst of 1000 within 15% of the published 513 ms", () => {
     expect(Math.abs(wide().at(-1)! / 513 - 1)).toBeLessThan(0.15);
   });
 
-  test("12–24 ms: mean within 20% of the published 35 ms", { tags: "long" }, () => {
+  test("12–24 ms: mean within 20% of the published 35 ms", () => {
     expect(Math.abs(mean(quick()) / 35 - 1)).toBeLessThan(0.2);
   });
 

@@ -38,7 +38,7 @@ describe("chain replication (van Renesse and Schneider 2004)", () => {
     expect(verdicts.map(({ outcome }) => outcome)).toEqual(["held", "held", "held"]);
   });
 
-  test("each rule that is left out is noticed by one of the two claims", { tags: "long" }, () => {
+  test("each rule that is left out is noticed by one of the two claims", () => {
     const repeated = ["writes a repeated request once"];
     expect(search([noOldPrice], repeated).counterexample?.sentence).toMatch(/read 480/);
     expect(search([chainInOrder], repeated).verdicts[0]?.outcome).toBe("held");

@@ -1,19 +1,9 @@
 /** Chang and Roberts' ring: who wins, and how many messages it takes. */
 import { describe, expect, test } from "vitest";
-import { changRoberts, createRandom, explore, simulate } from "distlab";
+import { changRoberts, explore, simulate } from "distlab";
 import type { ChangRobertsState, Run } from "distlab";
 import { expectTrace } from "../../support/traces";
-
-/** A ring whose numbers stand in the given order. */
-function ring(numbers: readonly number[]): ReturnType<typeof changRoberts> {
-  const members = numbers.map((_, place) => `N${place + 1}`);
-  return changRoberts({ members, numbers: Object.fromEntries(members.map((node, place) => [node, numbers[place]!])) });
-}
-
-/** Messages before the winner's lap of n announcements. */
-function candidateMessages(numbers: readonly number[]): number {
-  return simulate({ protocol: ring(numbers), trace: false }).counts.sent - numbers.length;
-}
+import { candidateMessages, ring } from "./chang-roberts-setup";
 
 function leaders(run: Run): readonly (number | null)[] {
   return Object.values(run.states).map((state) => (state as ChangRobertsState).leader);
@@ -30,18 +20,6 @@ describe("Chang and Roberts 1979", () => {
     expect(candidateMessages(Array.from({ length: count }, (_, place) => count - place))).toBe(
       (count * (count + 1)) / 2,
     );
-  });
-
-  test("n = 64, mean over 1000 random orders: n·H(n) = 303.6 messages, within 2%", { tags: "long" }, () => {
-    const random = createRandom(1);
-    let total = 0;
-    for (let round = 0; round < 1000; round++) {
-      const numbers = Array.from({ length: 64 }, (_, place) => ({ place: place + 1, key: random.next() }))
-        .toSorted((left, right) => left.key - right.key)
-        .map(({ place }) => place);
-      total += candidateMessages(numbers);
-    }
-    expect(Math.abs(total / 1000 / 303.6 - 1)).toBeLessThan(0.02);
   });
 
   test("in every interleaving of three and four nodes: only the highest is elected", () => {

@@ -121,7 +121,7 @@ describe("a claim about the history", () => {
     expect(playSchedule({ protocol }, schedule).property).toBe("linearizable as a register");
   });
 
-  test("fails a seed, whose run is shrunk", { tags: "long" }, () => {
+  test("fails a seed, whose run is shrunk", () => {
     const { smallest } = checkSeeds({ seeds: 1, run: () => ({ protocol: storesNothing }) });
     expect(smallest?.property).toBe("linearizable as a register");
     // Two operations of two phases, each with two requests and two replies.

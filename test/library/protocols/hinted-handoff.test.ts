@@ -52,14 +52,10 @@ function forgetful(nodes: ReturnType<typeof quorumStore>): ReturnType<typeof quo
 describe("hinted handoff (Dynamo 2007, section 4.6)", () => {
   const bounds = { properties: [heldOrHinted], firings: 3, network: "ordered" } satisfies Partial<ExploreOptions>;
 
-  test(
-    "in every run of a write, with a stand-in that crashes and comes back: held for W owners",
-    { tags: "long" },
-    () => {
-      const found = explore({ protocol: sloppy(), ...bounds, faults: { crashes: { D: 1 }, restarts: { D: 1 } } });
-      expect([found.holds, found.complete, found.distinct]).toEqual([true, true, 132_103]);
-    },
-  );
+  test("in every run of a write, with a stand-in that crashes and comes back: held for W owners", () => {
+    const found = explore({ protocol: sloppy(), ...bounds, faults: { crashes: { D: 1 }, restarts: { D: 1 } } });
+    expect([found.holds, found.complete, found.distinct]).toEqual([true, true, 132_103]);
+  });
 
   test("a broken twin that forgets a hint as soon as it has sent it is caught", () => {
     const { counterexample } = explore({ protocol: forgetful(sloppy()), ...bounds });

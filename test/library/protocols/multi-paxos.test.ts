@@ -1,19 +1,11 @@
 /** Multi-Paxos as a key-value store: its happy paths, and what each guard is for. */
 import { describe, expect, test } from "vitest";
-import { checkLinearizable, crash, createRandom, explore, partition, raftClient, simulate } from "distlab";
-import type { AnyProtocol, ExploreOptions, KeyValueOperation, RaftClientOptions, Run } from "distlab";
-import { multiPaxos, sameMachine, slotAgreement } from "../../../lib/protocols/paxos/multi-paxos";
-import type { MultiPaxos, MultiPaxosState } from "../../../lib/protocols/paxos/multi-paxos";
+import { checkLinearizable, crash, createRandom, partition, simulate } from "distlab";
+import type { KeyValueOperation, Run } from "distlab";
+import { multiPaxos } from "../../../lib/protocols/paxos/multi-paxos";
+import type { MultiPaxosState } from "../../../lib/protocols/paxos/multi-paxos";
 import { expectTrace } from "../../support/traces";
-
-type Clients = { readonly [client: string]: Omit<RaftClientOptions, "servers"> & Partial<RaftClientOptions> };
-
-function store(server: MultiPaxos, clients: Clients): { readonly [node: string]: AnyProtocol } {
-  const servers = server.members!;
-  const nodes: [string, unknown][] = servers.map((name) => [name, server]);
-  for (const [name, options] of Object.entries(clients)) nodes.push([name, raftClient({ servers, ...options })]);
-  return Object.fromEntries(nodes) as { readonly [node: string]: AnyProtocol };
-}
+import { put, safety, store } from "./multi-paxos-setup";
 
 function mixed(count: number, client: string, seed: number): KeyValueOperation[] {
   const random = createRandom(seed, client);
@@ -30,9 +22,7 @@ function serverOf(run: Run, node: string): MultiPaxosState {
   return run.states[node] as MultiPaxosState;
 }
 
-const put = (key: string, value: number): KeyValueOperation => ({ kind: "put", key, value });
 const get = (key: string): KeyValueOperation => ({ kind: "get", key });
-const safety = [slotAgreement, sameMachine];
 
 describe("a log decided slot by slot (Lamport 2001, section 3)", () => {
   test("a leader replicates a write and answers a read, with phase 2 alone", () => {
@@ -101,32 +91,3 @@ function gap(): Run {
   const faults = [lost("B"), lost("C"), crash("A", { atMs: 40 })];
   return simulate({ protocol, faults, network: { latencyMs: 10 }, untilMs: 1500, trace: false, properties: safety });
 }
-
-/** A leader, one who takes over, one who only accepts, and a client of each leader. */
-function takeover(protocol: MultiPaxos, more: Partial<ExploreOptions> = {}): ReturnType<typeof explore> {
-  const clients = {
-    Ann: { servers: ["A"], operations: [put("x", 1)], attempts: 1 },
-    Bob: { servers: ["C"], operations: [put("x", 2)], attempts: 1 },
-  };
-  return explore({
-    protocol: store(protocol, clients),
-    properties: safety,
-    time: "asynchronous",
-    network: "ordered",
-    firings: 1,
-    limits: { states: 2_000_000 },
-    ...more,
-  });
-}
-
-describe("exhaustively: A leads, C takes over", () => {
-  test.each([
-    ["proposes accepted entries again", slotAgreement, 16],
-    ["never lowers its promise", slotAgreement, 16],
-    ["applies no entry after a gap", sameMachine, 21],
-  ])("without '%s' that fails", { tags: "long" }, (guard, property, steps) => {
-    const { counterexample } = takeover(multiPaxos({ firstLeader: "A" }), { knockedOut: [guard] });
-    expect([counterexample?.property, counterexample?.steps]).toEqual([property.name, steps]);
-    expectTrace(counterexample!.trace, `multi-paxos-without-${guard.replaceAll(/[^a-z]+/g, "-")}`);
-  });
-});

@@ -79,18 +79,6 @@ describe("OM(m) (Lamport, Shostak and Pease 1982, section 3)", () => {
     expect(withstands(4, ["C", "D"], "attack")).toBe(false);
   });
 
-  test("a broken twin, seven generals who prepare for one traitor only, falls to two", { tags: "long" }, () => {
-    const violations = Array.from({ length: 300 }, (_, index) =>
-      simulate({
-        protocol: oralMessages({ members: 7, traitorsTolerated: 1, traitors: ["A", "B"] }),
-        seed: index + 1,
-        properties: safety,
-        trace: false,
-      }),
-    ).filter((run) => run.violation);
-    expect(violations.length).toBeGreaterThan(0);
-  });
-
   test("a broken twin, four generals who believe what they are told, falls to a commander who lies", () => {
     const protocol = oralMessages({ members: 4, traitorsTolerated: 0, traitors: ["A"] });
     const { counterexample } = explore({ protocol, properties: safety });

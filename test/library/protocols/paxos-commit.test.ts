@@ -1,10 +1,11 @@
 /** Paxos Commit: what it costs, that it agrees, and that a dead leader blocks nobody. */
 import { describe, expect, test } from "vitest";
 import { crash, explore, simulate, twoPhaseCommit } from "distlab";
-import type { Exploration, ExploreOptions, Run, World } from "distlab";
+import type { Run, World } from "distlab";
 import { managersAgree, paxosCommit } from "../../../lib/protocols/commit/paxos-commit";
 import type { PaxosCommitOptions, PaxosCommitState } from "../../../lib/protocols/commit/paxos-commit";
 import { expectTrace } from "../../support/traces";
+import { everything, solo, trio } from "./paxos-commit-setup";
 
 function phases(run: Run): unknown[] {
   const states = Object.values(run.states) as (PaxosCommitState | null)[];
@@ -67,45 +68,7 @@ describe("what it costs when nothing fails, counted as in section 5 of the paper
   });
 });
 
-const small: PaxosCommitOptions = { managers: 2, acceptorsFailing: 0 };
-const solo: PaxosCommitOptions = { managers: 1, acceptorsFailing: 0 };
-const trio: PaxosCommitOptions = { managers: 1, acceptorsFailing: 1 };
-
-function everything(options: PaxosCommitOptions, more: Partial<ExploreOptions>): Exploration {
-  return explore({
-    protocol: paxosCommit(options),
-    time: "asynchronous",
-    network: "ordered",
-    limits: { states: 500_000 },
-    ...more,
-  });
-}
-
 describe("exhaustively", () => {
-  test.each([
-    ["whoever votes how, and one impatience", { ...small, votes: "either" }, { firings: 1 }, 4945],
-    ["the first leader dies", small, { firings: 2, faults: { crashes: { L1: 1 } } }, 50_752],
-    ["the first leader comes back", small, { firings: 1, faults: { crashes: { L1: 1 }, restarts: 1 } }, 7754],
-    ["one acceptor of three dies", trio, { firings: 1, faults: { crashes: { A1: 1 } } }, 18_318],
-  ] as const)("%s: nobody disagrees, and nobody is blocked", { tags: "long" }, (_name, options, more, states) => {
-    const found = everything(options, more);
-    expect([found.counterexample, found.complete, found.distinct]).toEqual([undefined, true, states]);
-  });
-
-  test("with no leader left, managers are blocked as in two-phase commit; with one left they are not", () => {
-    // Everything that is sent may arrive again, timers fire as often as they like, and there are two ballots a leader.
-    const within = (world: World): boolean =>
-      world.nodes.every((node) => {
-        const state = world.state(node) as PaxosCommitState | null;
-        return state?.role !== "leader" || state.ballot <= 2;
-      });
-    const more = { network: "persistent", faults: { crashes: { L1: 1 } }, within } as const;
-    const alone = everything({ ...solo, leaders: 1 }, more);
-    expect(alone.counterexample?.property).toBe("every running resource manager has decided");
-    const two = everything(solo, more);
-    expect([two.counterexample, two.complete]).toEqual([undefined, true]);
-  });
-
   test("two-phase commit is blocked by the death of its coordinator", () => {
     const found = explore({ protocol: twoPhaseCommit(), network: "persistent", faults: { crashes: { C: 1 } } });
     expect(found.counterexample?.property).toBe("every running node has decided");

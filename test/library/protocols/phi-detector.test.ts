@@ -79,24 +79,20 @@ describe("a phi accrual failure detector (Hayashibara et al. 2004)", () => {
     expect(restless).toBeLessThan(450);
   });
 
-  test(
-    "where a fixed limit that is as quick on a punctual network raises false alarms all the time, it raises none",
-    { tags: "long" },
-    () => {
-      const network = { latencyMs: [0, 100] } as const;
-      const fixed = simulate({
-        protocol: heartbeatDetector({ timeoutMs: 160 }),
-        network,
-        trace: false,
-        untilMs: 60_000,
-      });
-      const learned = simulate({ protocol: phiDetector(), network, trace: false, untilMs: 60_000 });
-      expect(falseAlarms(fixed)).toBeGreaterThan(100);
-      expect(falseAlarms(learned)).toBe(0);
-    },
-  );
+  test("where a fixed limit that is as quick on a punctual network raises false alarms all the time, it raises none", () => {
+    const network = { latencyMs: [0, 100] } as const;
+    const fixed = simulate({
+      protocol: heartbeatDetector({ timeoutMs: 160 }),
+      network,
+      trace: false,
+      untilMs: 60_000,
+    });
+    const learned = simulate({ protocol: phiDetector(), network, trace: false, untilMs: 60_000 });
+    expect(falseAlarms(fixed)).toBeGreaterThan(100);
+    expect(falseAlarms(learned)).toBe(0);
+  });
 
-  test("the lower the threshold, the more false alarms there are", { tags: "long" }, () => {
+  test("the lower the threshold, the more false alarms there are", () => {
     const network = { latencyMs: latency.exponential(40) };
     const alarms = [1, 2, 4].map((threshold) =>
       falseAlarms(simulate({ protocol: phiDetector({ threshold }), network, trace: false, untilMs: 60_000 })),

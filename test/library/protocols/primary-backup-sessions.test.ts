@@ -1,30 +1,10 @@
 /** What one client may expect of a primary with lagging read replicas, and what it takes: to carry its position. */
 import { describe, expect, test } from "vitest";
-import { always, checkLinearizable, checkSession, crash, explore, models, primaryBackup } from "distlab";
+import { checkLinearizable, checkSession, crash, models, primaryBackup } from "distlab";
 import { sessionGuarantees, simulate } from "distlab";
-import type {
-  Exploration,
-  PrimaryBackupOperation,
-  PrimaryBackupOptions,
-  Property,
-  Run,
-  SessionGuarantee,
-} from "distlab";
+import type { PrimaryBackupOptions, Run } from "distlab";
 import { expectTrace } from "../../support/traces";
-
-const write = (value: string, at = "A"): PrimaryBackupOperation => ({ kind: "write", value, at });
-const read = (at: string): PrimaryBackupOperation => ({ kind: "read", at });
-const writeThenReadAtB = { U: [write("u"), read("B")] };
-/** R reads at the primary what U has written, and then at a backup that does not have it yet. */
-const writerAndWanderer = { U: [write("u")], R: [read("A"), read("B")] };
-
-/** The clients' history so far keeps this guarantee. */
-const keeps = (guarantee: SessionGuarantee): Property =>
-  always(guarantee, ({ history }) => {
-    const { verdict, why } = checkSession(history, guarantee, { time: "order" });
-    return verdict !== "violation" || why;
-  });
-const keepsAll = sessionGuarantees.map(keeps);
+import { read, write, writeThenReadAtB } from "./primary-backup-sessions-setup";
 
 /** The backups lag by 60 ms, and a message takes 5 ms. */
 function lagging(clients: PrimaryBackupOptions["clients"], carryPosition: boolean): Run {
@@ -101,57 +81,4 @@ describe("session guarantees of primary and backups (Terry and others 1994)", ()
     };
     expect([afterFailOver("asynchronous"), afterFailOver("synchronous")]).toEqual(["violation", "read your writes"]);
   });
-});
-
-describe("every interleaving, and the twin that does not wait", () => {
-  function exploreAll(
-    clients: PrimaryBackupOptions["clients"],
-    twin: "right" | "forgetful" | "impatient",
-  ): Exploration {
-    const protocol = primaryBackup({
-      replicas: ["A", "B"],
-      clients,
-      timeoutMs: 1000,
-      carryPosition: twin !== "forgetful",
-    });
-    const knockedOut = twin === "impatient" ? ["catches up with the client before it answers a read"] : [];
-    return explore({ protocol, properties: keepsAll, firings: 5, knockedOut });
-  }
-
-  test.each([
-    ["read your writes", writeThenReadAtB, 585],
-    ["monotonic reads", writerAndWanderer, 3667],
-  ] as const)(
-    "%s: kept where the position is carried, broken where it is not",
-    { tags: "long" },
-    (guarantee, clients, distinct) => {
-      const right = exploreAll(clients, "right");
-      expect([right.holds, right.complete, right.distinct]).toEqual([true, true, distinct]);
-      expect(exploreAll(clients, "forgetful").counterexample?.property).toBe(guarantee);
-      const impatient = exploreAll(clients, "impatient").counterexample!;
-      expect(impatient.property).toBe(guarantee);
-      expectTrace(impatient.trace, `primary-backup-that-does-not-wait-for-${guarantee.replaceAll(" ", "-")}`);
-    },
-  );
-
-  test(
-    "a write request that the network copies is written once; without the numbers it is written twice, over what came between",
-    { tags: "long" },
-    () => {
-      const clients = { U: [write("u")], V: [write("v"), read("A")] };
-      const copied = (knockedOut: readonly string[]): Exploration =>
-        explore({
-          protocol: primaryBackup({ replicas: ["A", "B"], clients, timeoutMs: 1000, carryPosition: true }),
-          properties: keepsAll,
-          firings: 3,
-          faults: { duplicates: 1 },
-          knockedOut,
-        });
-      const right = copied([]);
-      expect([right.holds, right.complete, right.distinct]).toEqual([true, true, 11_240]);
-      const caught = copied(["applies each request once"]).counterexample!;
-      expect(caught.property).toBe("read your writes");
-      expectTrace(caught.trace, "primary-backup-copied-write-request");
-    },
-  );
 });

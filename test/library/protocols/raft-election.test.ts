@@ -1,10 +1,11 @@
 /** Raft's election, from the happy path to every run of three servers, and two broken twins. */
 import { describe, expect, test } from "vitest";
-import { crash, explore, partition, raftElection, raftElectionHandlers, raftElectionWith, simulate } from "distlab";
-import type { Exploration, ExploreOptions, RaftElectionState, Run, World } from "distlab";
-import { electionSafety, leaderIsElected, leaderIsPossible } from "../../../lib/protocols/raft/raft-election";
+import { crash, partition, raftElection, raftElectionHandlers, raftElectionWith, simulate } from "distlab";
+import type { RaftElectionState, Run, World } from "distlab";
+import { electionSafety } from "../../../lib/protocols/raft/raft-election";
 import type { RaftElection } from "../../../lib/protocols/raft/raft-election";
 import { expectTrace } from "../../support/traces";
+import { every } from "./raft-election-setup";
 
 function stateOf(run: Run, node: string): RaftElectionState | null {
   return run.states[node] as RaftElectionState | null;
@@ -87,30 +88,6 @@ describe("Raft's election (ATC 2014, section 5.2)", () => {
     };
     expect([elects(crashes), elects(crashes + 1)]).toEqual([true, false]);
   });
-
-  /** Three servers: every order of messages, and of two or three timers. */
-  const every = (protocol: RaftElection, more: Partial<ExploreOptions>): Exploration =>
-    explore({
-      protocol,
-      properties: [electionSafety, leaderIsElected, leaderIsPossible],
-      time: "asynchronous",
-      network: "ordered",
-      firings: 2,
-      ...more,
-    });
-
-  test.each([
-    ["three timers on links that keep their order", { firings: 3 }, 294_698],
-    ["two timers, a crash and a restart", { faults: { crashes: 1, restarts: 1 } }, 83_585],
-    ["two timers, where everything arrives again and again, or never", { network: "persistent" }, 22_573],
-  ] as const)(
-    "in every run with %s: one leader a term, and no run gets stuck without one",
-    { tags: "long" },
-    (_name, more, distinct) => {
-      const found = every(raftElection({ members: 3 }), more);
-      expect([found.counterexample, found.complete, found.distinct]).toEqual([undefined, true, distinct]);
-    },
-  );
 
   test("a broken twin that forgets its vote in a crash is caught", () => {
     const good = raftElection({ members: 3 });

@@ -66,7 +66,7 @@ test("it serves a client across the crash of its leader", () => {
   expect(checkLinearizable(run.history).verdict).toBe("linearizable");
 });
 
-test("figure 3 holds in every run with two time-outs", { tags: "long" }, () => {
+test("figure 3 holds in every run with two time-outs", () => {
   const found = explored({});
   expect([found.holds, found.complete]).toEqual([true, true]);
 });

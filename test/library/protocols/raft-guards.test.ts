@@ -9,119 +9,18 @@ import {
   crash,
   cutLinks,
   duplicate,
-  electionSafety,
-  explore,
-  linearizable,
   models,
   partition,
   playSchedule,
-  raft,
-  raftClient,
   simulate,
 } from "distlab";
-import type {
-  AnyProtocol,
-  ChangeMembers,
-  ExploreOptions,
-  Fault,
-  KeyValueOperation,
-  Move,
-  Protocol,
-  RaftClientOptions,
-  RaftMessage,
-  RaftOptions,
-  RaftState,
-  Run,
-} from "distlab";
-import { leaderCompleteness, logMatching, stateMachineSafety } from "../../../lib/protocols/raft/properties";
-import { lastIndex } from "../../../lib/structures/log";
-import { withoutGuards } from "../../../lib/verify/explore/guards";
+import type { ChangeMembers, Fault, KeyValueOperation, Move, RaftOptions, Run } from "distlab";
+import { leaderCompleteness } from "../../../lib/protocols/raft/properties";
 import { expectTrace } from "../../support/traces";
+import { get, put, safety, store } from "./raft-guards-setup";
+import type { Clients } from "./raft-guards-setup";
 
-type Work = KeyValueOperation | ChangeMembers;
-type Clients = { readonly [name: string]: Partial<RaftClientOptions> & { readonly operations: readonly Work[] } };
-type Nodes = { readonly [node: string]: AnyProtocol };
-
-const safety = [electionSafety, logMatching, leaderCompleteness, stateMachineSafety];
-const get: KeyValueOperation = { kind: "get", key: "x" };
-const put: KeyValueOperation = { kind: "put", key: "x", value: 1 };
 const append = (value: string): KeyValueOperation => ({ kind: "append", key: "x", value });
-
-/** Servers, with these guards out of force, and their clients. */
-function store(options: RaftOptions, clients: Clients, guards: readonly string[] = []): Nodes {
-  const server = raft(options);
-  const servers = server.members!;
-  const weak = withoutGuards(server as unknown as AnyProtocol, new Set(guards));
-  const nodes: [string, unknown][] = servers.map((name) => [name, weak]);
-  for (const [name, client] of Object.entries(clients)) nodes.push([name, raftClient({ servers, ...client })]);
-  return Object.fromEntries(nodes) as Nodes;
-}
-
-describe("the checker finds the shortest disaster", () => {
-  function expectDisaster(options: ExploreOptions, guard: string, steps: number): void {
-    const right = explore(options);
-    expect([right.holds, right.complete]).toEqual([true, true]);
-    const { counterexample } = explore({ ...options, knockedOut: [guard] });
-    expect(counterexample?.steps).toBe(steps);
-    expectTrace(counterexample!.trace, `raft-without-${guard.replaceAll(/[^a-z]+/g, "-")}`);
-  }
-
-  test(
-    "adds or removes one server: two that are removed at once elect a leader of their own, in 6 steps",
-    { tags: "long" },
-    () => {
-      const operator: Protocol<{}, RaftMessage> = {
-        name: "operator",
-        start(_self, _saved, out) {
-          out.send("A", { kind: "ClientRequest", serial: 1, operation: { kind: "changeMembers", members: ["A"] } });
-          return {};
-        },
-        onMessage() {},
-      };
-      const servers = store({ members: 3, firstLeader: "A", entriesPerMessage: 1 }, {});
-      expectDisaster(
-        {
-          protocol: { ...servers, Ann: operator as unknown as AnyProtocol },
-          properties: safety,
-          time: "asynchronous",
-          network: "ordered",
-          firings: 1,
-        },
-        "adds or removes one server at a time",
-        6,
-      );
-    },
-  );
-
-  test(
-    "reads only once everything committed before is applied: a new leader answers from the past, in 17 steps",
-    { tags: "long" },
-    () => {
-      const client = (server: string, operation: KeyValueOperation) =>
-        ({ servers: [server], operations: [operation], attempts: 1, pauseMs: [1, 1] }) as const;
-      expectDisaster(
-        {
-          protocol: store(
-            { members: 3, firstLeader: "A", entriesPerMessage: 1 },
-            { Ann: client("B", get), Bob: client("A", put) },
-          ),
-          properties: [linearizable(models.keyValue())],
-          time: "asynchronous",
-          network: "ordered",
-          firings: 3,
-          // A leads term 1, B may lead term 2, and C votes and takes no entries.
-          within: (world) => {
-            const [a, b, c] = ["A", "B", "C"].map((node) => world.state(node) as RaftState);
-            const areShort = [a!, b!].every(({ log, currentTerm }) => lastIndex(log) <= 3 && currentTerm <= 2);
-            return areShort && a!.currentTerm === 1 && c!.role === "follower" && lastIndex(c!.log) === 0;
-          },
-        },
-        "reads only after applying all earlier commits",
-        17,
-      );
-    },
-  );
-});
 
 test("a snapshot never leads back: an old one that comes late takes away what was committed", () => {
   const timeout = (node: string): Move => ({ kind: "timer", node, timer: "election" });

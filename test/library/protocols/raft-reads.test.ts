@@ -1,22 +1,11 @@
 /** Reads: by the log, by a read index, by leases; and what goes wrong without a majority, a clock or sessions. */
 import { describe, expect, test } from "vitest";
-import { checkLinearizable, clock, explore, linearizable, models, partition, raft } from "distlab";
-import { raftClient, simulate } from "distlab";
-import type { AnyProtocol, KeyValueOperation, RaftClientOptions, RaftOptions, Run } from "distlab";
+import { checkLinearizable, clock, explore, partition, raft } from "distlab";
+import { simulate } from "distlab";
+import type { KeyValueOperation, RaftOptions, Run } from "distlab";
 import { expectTrace } from "../../support/traces";
+import { get, judge, put, store } from "./raft-reads-setup";
 
-type Clients = { readonly [client: string]: Omit<RaftClientOptions, "servers"> & Partial<RaftClientOptions> };
-
-function store(options: RaftOptions, clients: Clients): { readonly [node: string]: AnyProtocol } {
-  const server = raft(options);
-  const servers = server.members!;
-  const nodes: [string, unknown][] = servers.map((name) => [name, server]);
-  for (const [name, client] of Object.entries(clients)) nodes.push([name, raftClient({ servers, ...client })]);
-  return Object.fromEntries(nodes) as { readonly [node: string]: AnyProtocol };
-}
-
-const get: KeyValueOperation = { kind: "get", key: "x" };
-const put = (value: number): KeyValueOperation => ({ kind: "put", key: "x", value });
 const append = (value: string): KeyValueOperation => ({ kind: "append", key: "x", value });
 
 describe("leases (dissertation, section 6.4.1)", () => {
@@ -67,29 +56,6 @@ describe("leases (dissertation, section 6.4.1)", () => {
 });
 
 describe("broken twins, and the shortest run of each", () => {
-  const judge = [linearizable(models.keyValue())];
-
-  test("a leader that answers without hearing from a majority: a stale read", { tags: "long" }, () => {
-    const { counterexample } = explore({
-      protocol: store(
-        { members: 3, firstLeader: "A", entriesPerMessage: 1 },
-        {
-          Ann: { servers: ["A"], operations: [get], pauseMs: [1, 1] },
-          Bob: { servers: ["B"], operations: [put(1)], pauseMs: [1, 1] },
-        },
-      ),
-      properties: judge,
-      time: "asynchronous",
-      network: "ordered",
-      firings: 3,
-      within: (world) => (world.state("C") as { role: string } | null)?.role === "follower",
-      limits: { states: 2_000_000 },
-      knockedOut: ["reads only after a majority has confirmed the leader"],
-    });
-    expect(counterexample?.steps).toMatchInlineSnapshot(`16`);
-    expectTrace(counterexample!.trace, "raft-stale-read");
-  });
-
   test("a machine without sessions carries out a request that arrives again late; one server is enough", () => {
     const options = {
       protocol: store({ members: 1, firstLeader: "A" }, { Ann: { operations: [append("a"), append("b"), get] } }),

@@ -1,9 +1,10 @@
 /** SWIM: one probe a period, suspicion that can be denied, and death that cannot. */
 import { describe, expect, test } from "vitest";
-import { always, crash, cutLinks, explore, pause, simulate, swim, swimHandlers, swimWith } from "distlab";
-import type { SwimRumour, Run, SwimMessage, SwimOptions, SwimState, World } from "distlab";
+import { crash, cutLinks, explore, pause, simulate, swim, swimHandlers, swimWith } from "distlab";
+import type { SwimRumour, Run, SwimMessage, SwimState } from "distlab";
 import { nobodyAliveIsDeclaredDead, overrides, someoneDenies } from "../../../lib/protocols/failure-detection/swim";
 import { expectTrace } from "../../support/traces";
+import { roundsUpTo, small } from "./swim-setup";
 
 const states = (run: Run): readonly SwimState[] =>
   Object.values(run.states).flatMap((state) => (state === null ? [] : [state as SwimState]));
@@ -13,18 +14,6 @@ const dead = (run: Run): readonly string[] =>
       .filter((node) => beliefs[node]!.status === "dead")
       .join(),
   );
-
-/** Small enough to explore: two periods to deny a suspicion, news is told twice. */
-const small: SwimOptions = { members: 2, periodMs: 100, suspicionMs: 200, tellings: 2 };
-const nobodyIsSuspected = always<SwimState>("nobody is suspected", (world) =>
-  world.nodes.every((node) =>
-    Object.values(world.state(node)?.beliefs ?? {}).every((belief) => belief.status !== "suspected"),
-  ),
-);
-const roundsUpTo =
-  (last: number) =>
-  (world: World): boolean =>
-    world.nodes.every((node) => ((world.state(node) as SwimState | null)?.round ?? 0) <= last);
 
 describe("SWIM (Das, Gupta and Motivala 2002)", () => {
   test("a crashed member is suspected, then declared dead, and everybody hears it as gossip", () => {
@@ -39,17 +28,6 @@ describe("SWIM (Das, Gupta and Motivala 2002)", () => {
     expect(dead(run)).toEqual(["C", "C"]);
     expectTrace(run.trace, "swim-a-member-dies");
   });
-
-  test(
-    "each member sends one ping and one answer a period in the mean, however many there are",
-    { tags: "long" },
-    () => {
-      for (const members of [5, 20, 80]) {
-        const run = simulate({ protocol: swim({ members }), network: { latencyMs: 10 }, trace: false, untilMs: 9999 });
-        expect(run.counts.sent).toBe(10 * 2 * members);
-      }
-    },
-  );
 
   test("a link that is bad between two members alone makes no suspect: a third one pings for them", () => {
     const faults = [cutLinks(["A"], ["B"], { atMs: 0 }), cutLinks(["B"], ["A"], { atMs: 0 })];
@@ -122,30 +100,6 @@ describe("SWIM (Das, Gupta and Motivala 2002)", () => {
     expect(verdict.distinct).toMatchInlineSnapshot(`438`);
   });
 
-  test(
-    "among three, where a third one can ping, one lost message makes no suspect at all; two can, and it denies",
-    { tags: "long" },
-    () => {
-      const three = (drops: number) =>
-        explore({
-          protocol: swim({ ...small, members: 3, suspicionMs: 300 }),
-          properties: drops === 1 ? [nobodyIsSuspected] : [nobodyAliveIsDeclaredDead, someoneDenies],
-          faults: { drops },
-          within: roundsUpTo(drops === 1 ? 2 : 3),
-        });
-      const once = three(1);
-      expect([once.holds, once.complete]).toEqual([true, true]);
-      const twice = three(2);
-      expect([once.distinct, twice.distinct]).toMatchInlineSnapshot(`
-      [
-        1025,
-        9664,
-      ]
-    `);
-      expect(twice.verdicts.map(({ outcome }) => outcome)).toEqual(["held", "held"]);
-    },
-  );
-
   test("in asynchronous time a living member is declared dead: the shortest run", () => {
     const { counterexample } = explore({ protocol: swim(small), time: "asynchronous", firings: 3 });
     expect(counterexample?.sentence).toMatch(/has declared . dead, but . is running/);
@@ -191,30 +145,4 @@ describe("broken twins of SWIM are caught", () => {
     expect(counterexample?.sentence).toMatch(/has declared . dead, but . is running/);
     expectTrace(counterexample!.trace, "swim-that-denies-with-the-old-number");
   });
-
-  test(
-    "one that denies a suspicion only once is declared dead by whom the denial has not reached",
-    { tags: "long" },
-    () => {
-      const once = swimWith({
-        accused(state, rumour, out, config) {
-          if (rumour.incarnation < state.beliefs[state.self]!.incarnation) return;
-          swimHandlers.accused(state, rumour, out, config);
-        },
-      });
-      const options = { ...small, members: 3, helpers: 0, suspicionMs: 400, tellings: 1 };
-      const verdict = (protocol: typeof swim) =>
-        explore({
-          protocol: protocol(options),
-          properties: [nobodyAliveIsDeclaredDead],
-          faults: { drops: 1 },
-          within: roundsUpTo(7),
-        });
-      const right = verdict(swim);
-      expect([right.holds, right.complete, right.distinct]).toEqual([true, true, 25_473]);
-      const { counterexample } = verdict(once);
-      expect(counterexample?.sentence).toMatch(/has declared . dead, but . is running/);
-      expectTrace(counterexample!.trace, "swim-that-denies-once");
-    },
-  );
 });

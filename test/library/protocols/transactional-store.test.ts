@@ -1,7 +1,7 @@
 /** Transactions at each isolation level: what the paper says, and what goes wrong between two of them. */
 import { describe, expect, test } from "vitest";
 import { anomalies, committedRows, explore, isolationLevels, simulate, statements, transactionalStore } from "distlab";
-import type { IsolationLevel, Step, TransactionalStoreOptions } from "distlab";
+import type { Step, TransactionalStoreOptions } from "distlab";
 
 const { abort, count, lock, read, remove, write } = statements;
 
@@ -91,18 +91,6 @@ describe("locks", () => {
     }
   });
 });
-
-test(
-  "three transactions of which any two are right together can be wrong together only below serializable",
-  { tags: "long" },
-  () => {
-    const next = (from: string, to: string): Step[] => [read(from), (seen) => write(to, seen(from) + 1)];
-    const transactions = { T1: next("x", "y"), T2: next("y", "z"), T3: next("z", "x") };
-    const isRight = (isolation: IsolationLevel): boolean =>
-      explore({ protocol: transactionalStore({ isolation, rows: { x: 0, y: 0, z: 0 }, transactions }) }).holds;
-    expect(isolationLevels.filter(isRight)).toEqual(["repeatable read", "serializable", "two-phase locking"]);
-  },
-);
 
 describe("options", () => {
   const good = { isolation: "snapshot", rows: {}, transactions: { T1: [read("x")] } } as const;

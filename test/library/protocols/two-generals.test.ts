@@ -1,15 +1,11 @@
 /** The two generals: certainty is never reached, whatever the acknowledgements. */
 import { describe, expect, test } from "vitest";
 import { drop, explore, simulate, twoGenerals } from "distlab";
-import type { GeneralState, Run } from "distlab";
 import { agreement, attackIsPossible } from "../../../lib/protocols/messaging/two-generals";
 import { expectTrace } from "../../support/traces";
+import { decisions } from "./two-generals-setup";
 
 const properties = [agreement, attackIsPossible];
-
-function decisions(run: Run): readonly string[] {
-  return Object.values(run.states).map((state) => (state as GeneralState).decision);
-}
 
 describe("two generals (Akkoyunlu, Ekanadham and Huber 1975)", () => {
   test.each([0, 1, 2, 3, 7])("with %i acknowledgements both attack when no messenger is caught", (acknowledgements) => {
@@ -34,29 +30,6 @@ describe("two generals (Akkoyunlu, Ekanadham and Huber 1975)", () => {
     const run = simulate({ protocol: twoGenerals({ acknowledgements: 1 }), network: { loss: 1 } });
     expect(decisions(run)).toEqual(["hold", "hold"]);
   });
-
-  test(
-    "the share of attacks made alone is the loss, within three standard errors, whatever the acknowledgements",
-    { tags: "long" },
-    () => {
-      for (const acknowledgements of [0, 1, 4]) {
-        const counts = { attacks: 0, alone: 0 };
-        for (let seed = 1; seed <= 4000; seed++) {
-          const run = simulate({
-            protocol: twoGenerals({ acknowledgements }),
-            network: { loss: 0.3 },
-            seed,
-            trace: false,
-          });
-          const attacking = decisions(run).filter((decision) => decision === "attack").length;
-          if (attacking > 0) counts.attacks += 1;
-          if (attacking === 1) counts.alone += 1;
-        }
-        const error = Math.sqrt((0.3 * 0.7) / counts.attacks);
-        expect(Math.abs(counts.alone / counts.attacks - 0.3)).toBeLessThan(3 * error);
-      }
-    },
-  );
 
   test.each([0, 1, 2, 3])(
     "%i acknowledgements: every run without loss is safe, and one lost messenger is enough to break it",

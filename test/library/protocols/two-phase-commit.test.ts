@@ -92,7 +92,7 @@ function everything(presume: "nothing" | "abort", faults: NonNullable<ExploreOpt
 }
 
 describe.each(presumptions)("exhaustively, presuming %s (Bernstein et al. 1987, section 7.4)", (presume) => {
-  test("whoever decides, decides alike, and nobody is blocked while everybody comes back", { tags: "long" }, () => {
+  test("whoever decides, decides alike, and nobody is blocked while everybody comes back", () => {
     expect(everything(presume, { crashes: 2, restarts: 2 }).holds).toBe(true);
   });
 

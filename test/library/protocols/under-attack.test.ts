@@ -2,36 +2,14 @@
 import { readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import * as distlab from "distlab";
-import { describe, expect, test } from "vitest";
-import { firstSeedsOf, seedsOf } from "./many-seeds";
+import { expect, test } from "vitest";
+import { firstSeedsOf } from "./many-seeds";
 import { subjects } from "./subjects";
-import { firstFailure, judge, trialOf } from "./subjects/subject";
+import { judge, trialOf } from "./subjects/subject";
 import { twins } from "./subjects/twins";
 
 test.each(Object.keys(subjects))("%s keeps its guarantees with the first seeds", (name) => {
   for (const seed of firstSeedsOf(name)) expect(judge(subjects[name]!, seed).wrong, `seed ${seed}`).toBeUndefined();
-});
-
-test.each(Object.keys(subjects))("%s withstands the adversary", { tags: "long" }, (name) => {
-  const failures: string[] = [];
-  let neverHeld: readonly string[] | undefined;
-  for (const seed of seedsOf(name)) {
-    if (failures.length === 5) break;
-    const { run, wrong } = judge(subjects[name]!, seed);
-    if (wrong !== undefined) failures.push(`seed ${seed}: ${wrong}`);
-    neverHeld = (neverHeld ?? run.neverHeld).filter((claim) => run.neverHeld.includes(claim));
-  }
-  expect(failures).toEqual([]);
-  // Faults that let nothing happen would pass everything.
-  expect(neverHeld).toEqual([]);
-});
-
-describe("a broken twin is caught", { tags: "long" }, () => {
-  for (const [mistake, oracle, subject] of twins) {
-    test(`${mistake}: by "${oracle}"`, () => {
-      expect(firstFailure(subject, 3000, oracle)).toContain(`: ${oracle}: `);
-    });
-  }
 });
 
 test("every oracle has such a twin", () => {

@@ -35,7 +35,7 @@ describe("a run ends", () => {
     expect([run.why, run.events]).toEqual(["events", 10]);
   });
 
-  test("with a million events without time passing, and says so", { tags: "long" }, () => {
+  test("with a million events without time passing, and says so", () => {
     const loop: Protocol<null, "again"> = {
       name: "loop",
       members: ["A"],

@@ -32,7 +32,7 @@ function play(seed: number, steps: number, distinctTimes: number): void {
   expect(queue.length).toBe(expected.length);
 }
 
-test("what was pushed comes out in the order of times, equal times in the order of pushing", { tags: "long" }, () => {
+test("what was pushed comes out in the order of times, equal times in the order of pushing", () => {
   for (let seed = 1; seed <= 20; seed++) play(seed, 300, 12);
   play(21, 3000, 1_000_000);
 });

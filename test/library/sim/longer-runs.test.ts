@@ -1,33 +1,10 @@
 /** A run that is judged and has no `untilMs` takes its length, and that of its faults, from its timers. */
 import { adversary, always, checkSeeds, checkSeedsWithin, crash, electionSafety, pause, raftElection } from "distlab";
 import { sequential, simulate, sometimes, swarm, toSimulation } from "distlab";
-import type { Protocol, SimulateOptions } from "distlab";
+import type { SimulateOptions } from "distlab";
 import { describe, expect, test } from "vitest";
-
-type State = { beats: number; hasExpired: boolean };
-
-/** A sends a heartbeat every second. B's lease expires after `leaseMs`, and a second timer may come before it. */
-const lease = (leaseMs: number, { isRenewed = false, firstMs = 0 } = {}): Protocol<State, null, string> => ({
-  name: "lease",
-  members: ["A", "B"],
-  start(self, _saved, out) {
-    if (self === "A") out.setTimer("beat", [1000, 1000]);
-    else out.setTimer(firstMs > 0 ? "first" : "lease", firstMs > 0 ? [firstMs, firstMs] : [leaseMs, leaseMs]);
-    return { beats: 0, hasExpired: false };
-  },
-  onTimer(state, timer, out) {
-    if (timer === "lease") state.hasExpired = true;
-    if (timer === "first") out.setTimer("lease", [leaseMs, leaseMs]);
-    if (timer !== "beat") return;
-    out.send("B", null);
-    out.setTimer("beat", [1000, 1000]);
-  },
-  onMessage(state, _message, _from, out) {
-    state.beats += 1;
-    if (isRenewed) out.setTimer("lease", [leaseMs, leaseMs]);
-  },
-});
-const properties = [always<State>("never expires", (world) => world.state("B")?.hasExpired !== true)];
+import { below, lease, properties, ticker, writer } from "./longer-runs-setup";
+import type { State } from "./longer-runs-setup";
 
 test("a lease that expires at 15 s fails, in one run and in many, and the shrunk run shows it", () => {
   expect(simulate({ protocol: lease(15_000), properties }).violation?.atMs).toBe(15_000);
@@ -69,20 +46,6 @@ test("a listed fault after 10 s takes place", () => {
   expect([run.faultsBegun, run.holds]).toEqual([1, true]);
 });
 
-test.each<[string, SimulateOptions, number, string]>([
-  ["a timer that is always reset", { protocol: lease(15_000, { isRenewed: true }), properties }, 11_000, "held"],
-  ["heartbeats", { protocol: raftElection({ members: 3 }), properties }, 10_000, "held"],
-  ["a run without properties", { protocol: lease(15_000) }, 10_000, "not judged"],
-  ["a run with untilMs", { protocol: lease(15_000), properties, untilMs: 10_000 }, 10_000, "held"],
-  ["a timer of hours", { protocol: lease(7_200_000), properties }, 7_200_000, "violated"],
-  ["a timer that no run can afford", { protocol: lease(864_000_000), properties }, 10_000, "unknown"],
-  ["a second long timer", { protocol: lease(20_000, { firstMs: 15_000 }), properties }, 35_000, "violated"],
-])("%s", (_what, options, endedAtMs, outcome) => {
-  const run = simulate(options);
-  expect(run).toMatchObject({ endedAtMs, outcome });
-  if (outcome === "unknown") expect(String(run)).toMatch(/\? No run lasted as long as B's timer lease, 10 days\./);
-});
-
 test.each([adversary(), { crashes: { A: 1 }, restarts: { A: 1 }, drops: 2 }])(
   "the first 10 s and the faults are those of the run without the extension (%#)",
   (faults) => {
@@ -97,48 +60,6 @@ test.each([adversary(), { crashes: { A: 1 }, restarts: { A: 1 }, drops: 2 }])(
     }
   },
 );
-
-type Lock = { token: number; writes: number; staleWrites: number };
-
-/** A writes under a lease, which each write renews. Without `isFenced`, B accepts a write after the lease has expired. */
-function writer(renewMs: number, leaseMs: number, isFenced: boolean): SimulateOptions {
-  const protocol: Protocol<Lock, number, "renew" | "lease"> = {
-    name: "writer",
-    members: ["A", "B"],
-    start(self, _saved, out) {
-      if (self === "A") out.setTimer("renew", [renewMs, renewMs]);
-      return { token: 1, writes: 0, staleWrites: 0 };
-    },
-    onTimer(state, timer, out) {
-      if (timer === "lease") return void (state.token += 1);
-      out.send("B", state.token);
-      out.setTimer("renew", [renewMs, renewMs]);
-    },
-    onMessage(state, token, _from, out) {
-      if (token < state.token) return void (state.staleWrites += isFenced ? 0 : 1);
-      state.writes += 1;
-      out.setTimer("lease", [leaseMs, leaseMs]);
-    },
-  };
-  const isFresh = always<Lock>("no stale write", (world) => !world.state("B")?.staleWrites);
-  return { protocol, properties: [isFresh], faults: adversary() };
-}
-
-/** Sets one timer again and again. `delayMs` gives its length after so many firings. */
-const ticker = (delayMs: (ticks: number) => number): Protocol<{ ticks: number }, null, "tick"> => ({
-  name: "ticker",
-  members: ["A"],
-  start(_self, _saved, out) {
-    out.setTimer("tick", [delayMs(0), delayMs(0)]);
-    return { ticks: 0 };
-  },
-  onMessage() {},
-  onTimer(state, _timer, out) {
-    const ms = delayMs(++state.ticks);
-    out.setTimer("tick", [ms, ms]);
-  },
-});
-const below = (max: number) => always<{ ticks: number }>("in time", (world) => (world.state("A")?.ticks ?? 0) < max);
 
 describe("faults grow with the timers", () => {
   const broken = writer(10_000, 30_000, false);
@@ -194,34 +115,6 @@ describe("the first busy seed goes on for minutes", () => {
       faults: seed < 3 ? [crash("A", { atMs: 500 })] : [],
     });
     expect(checkSeeds({ seeds: 4, shrink: false, run }).failing).toMatchObject([{ seed: 3 }]);
-  });
-});
-
-test.each<[string, SimulateOptions]>([
-  ["a backoff that doubles without a limit", { protocol: ticker((n) => 100 * 2 ** n), properties: [below(1000)] }],
-  ["one that grows fivefold", { protocol: ticker((n) => 100 * 5 ** n), properties: [below(1000)] }],
-  ["a daily timer", { protocol: ticker(() => 86_400_000), properties: [below(1000)] }],
-  ["a heartbeat of 50 ms and a lease of 9 minutes", writer(50, 540_000, true)],
-  ["a heartbeat of 5 ms and a lease of 5 minutes", writer(5, 300_000, true)],
-])("%s gets its tick, also without seed 1", (_what, options) => {
-  expect(checkSeeds({ seeds: [2, 3], run: () => options }).outcome).toBe("held");
-});
-
-describe("the cost", { tags: "long" }, () => {
-  test("of a heartbeat of 50 ms with a lease of 30 s is at most three times that of 10 s runs", () => {
-    const eventsOf = (limit: { untilMs?: number }): number =>
-      checkSeeds({ seeds: 300, run: () => ({ ...writer(50, 30_000, true), ...limit }) }).events;
-    expect(eventsOf({}) / eventsOf({ untilMs: 10_000 })).toBeLessThan(3);
-  });
-
-  test("of a property that reads the messages does not grow with the square of a timer", () => {
-    const shownWith = (timerMs: number): number => {
-      let shown = 0;
-      const counts = always("counts", (world) => (shown += world.messages.length) >= 0);
-      checkSeeds({ seeds: 1, run: () => ({ ...writer(50, timerMs, true), properties: [counts] }) });
-      return shown;
-    };
-    expect(shownWith(300_000) / shownWith(30_000)).toBeLessThan(2);
   });
 });
 

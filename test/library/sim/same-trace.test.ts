@@ -2,24 +2,12 @@
  * Same options, same seed, same trace: byte for byte, on every machine and Node version. The hashes of 200 runs are
  * committed. `UPDATE_TRACES=1` writes them anew, which is a change to review: every chapter's figures change with it.
  */
-import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { sameData } from "../../../lib/base/data/data";
-import { simulate } from "../../../lib/sim";
-import type { Run } from "../../../lib/sim";
-import { snapshots } from "../../../lib/base/trace/replay";
-import { lazy } from "../../support/lazy";
-import { randomOptions } from "./random-options";
+import { hashOf, runs } from "./same-trace-setup";
 
-const runs = lazy(() => Array.from({ length: 200 }, (_, number) => simulate(randomOptions(number))));
 const path = join(import.meta.dirname, "same-trace.json");
-
-function hashOf({ trace, history, states, saved, counts, why }: Run): string {
-  const text = JSON.stringify([trace, history, states, saved, counts, why]);
-  return createHash("sha256").update(text).digest("hex").slice(0, 16);
-}
 
 test("200 random simulations have the committed traces", () => {
   const hashes = runs().map(hashOf);
@@ -36,36 +24,6 @@ test("the simulations have everything in them that a trace can tell", () => {
     runs().flatMap(({ trace }) => trace.events.flatMap((event) => ("why" in event ? event.why : []))),
   );
   expect([...losses].toSorted()).toEqual(["cut", "down", "drop", "loss"]);
-});
-
-test("the same options give the same run", { tags: "long" }, () => {
-  for (const run of runs().slice(0, 50)) expect(hashOf(simulate(run.options))).toBe(hashOf(run));
-});
-
-test("a run without a trace is the same run", { tags: "long" }, () => {
-  for (const run of runs()) {
-    const { why, events, endedAtMs, states, saved, history, counts } = simulate({ ...run.options, trace: false });
-    const { bytes: _, ...traced } = run.counts;
-    expect({ why, events, endedAtMs, states, saved, history, counts }).toEqual({
-      why: run.why,
-      events: run.events,
-      endedAtMs: run.endedAtMs,
-      states: run.states,
-      saved: run.saved,
-      history: run.history,
-      counts: traced,
-    });
-  }
-});
-
-test("replaying a trace's inputs finds the states in which the run ended", { tags: "long" }, () => {
-  for (const run of runs()) {
-    if (run.failure) continue;
-    const last = new Map(snapshots(run).map(({ node, state }) => [node, state]));
-    for (const [node, state] of Object.entries(run.states)) {
-      expect(sameData(last.get(node) ?? null, state)).toBe(true);
-    }
-  }
 });
 
 test("events are in the order of their times", () => {

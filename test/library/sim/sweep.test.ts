@@ -104,7 +104,7 @@ describe("random faults", () => {
     }
   });
 
-  test("are a schedule that a simulation takes, for 500 seeds", { tags: "long" }, () => {
+  test("are a schedule that a simulation takes, for 500 seeds", () => {
     for (let seed = 1; seed <= 500; seed++) {
       const protocol = { ...stream(3), members: nodes };
       simulate({ protocol, seed, faults: randomFaults({ ...options, seed, downMax: 5 }), trace: false });

@@ -4,14 +4,7 @@ import { hash32, hash53, hashUnit } from "../../../lib/structures/hash";
 import { createHashRing, ringOwner, ringOwners, ringShares } from "../../../lib/structures/hash-ring";
 import { copysets, jumpHash, moduloOwner, rendezvousOwner, rendezvousOwners } from "../../../lib/structures/placement";
 import { createRandom } from "distlab";
-
-const keys = Array.from({ length: 20_000 }, (_, index) => `key ${index}`);
-const names = (count: number): readonly string[] => Array.from({ length: count }, (_, index) => `node ${index}`);
-
-/** The share of keys whose owner differs. */
-function moved(before: (key: string) => string, after: (key: string) => string): number {
-  return keys.filter((key) => before(key) !== after(key)).length / keys.length;
-}
+import { keys, moved, names } from "./placement-setup";
 
 describe("the hash", () => {
   test("is the same on every machine", () => {
@@ -43,26 +36,6 @@ describe("moving from 4 nodes to 5", () => {
       ),
     ).toBeCloseTo(0.8, 1);
   });
-
-  test("a ring and rendezvous move about a fifth, and only to the new node", () => {
-    const rings = [createHashRing(names(4), 1000), createHashRing(names(5), 1000)] as const;
-    expect(
-      moved(
-        (key) => ringOwner(rings[0], key),
-        (key) => ringOwner(rings[1], key),
-      ),
-    ).toBeCloseTo(0.2, 1);
-    expect(
-      moved(
-        (key) => rendezvousOwner(names(4), key),
-        (key) => rendezvousOwner(names(5), key),
-      ),
-    ).toBeCloseTo(0.2, 1);
-    for (const key of keys.slice(0, 2000)) {
-      const [before, after] = [ringOwner(rings[0], key), ringOwner(rings[1], key)];
-      expect(after === before || after === "node 4").toBe(true);
-    }
-  });
 });
 
 describe("a hash ring", () => {
@@ -76,32 +49,6 @@ describe("a hash ring", () => {
     }
     expect(ringOwners(ring, "x", 20)).toHaveLength(7);
   });
-
-  // One ring of 1000 nodes has a sampling error of its own; several rings are averaged.
-  test.each([
-    [1, 0.999, 10],
-    [10, 0.3161, 4],
-    [100, 0.0999, 2],
-  ])(
-    "Lamping and Veach 2014, section 5: with %i places a node the load's standard error is √((n−1)/(vn+1)) = %f, within 3%%",
-    { tags: "long" },
-    (places, published, rings) => {
-      const errors = Array.from({ length: rings }, (_, ring) => {
-        const shares = Object.values(
-          ringShares(
-            createHashRing(
-              names(1000).map((name) => `${name}/${ring}`),
-              places,
-            ),
-          ),
-        );
-        return shares.reduce((sum, share) => sum + (share * 1000 - 1) * (share * 1000 - 1), 0) / 1000;
-      });
-      const standardError = Math.sqrt(errors.reduce((sum, error) => sum + error, 0) / rings);
-      expect(Math.abs(standardError / published - 1)).toBeLessThan(0.03);
-      expect(Math.sqrt(999 / (places * 1000 + 1))).toBeCloseTo(published, 3);
-    },
-  );
 
   test("an empty ring and no places are refused", () => {
     expect(() => ringOwner(createHashRing([]), "x")).toThrow("the ring is empty");
@@ -155,43 +102,4 @@ describe("copysets (Cidon et al. 2013)", () => {
     expect(groups).toHaveLength(333);
     expect(new Set(groups.flat()).size).toBe(999);
   });
-
-  test(
-    "5,000 nodes, R = 3, 1% down: random replicas lose data nearly always, copysets in 0.15% of cases, within 0.1 points",
-    { tags: "long" },
-    () => {
-      const random = createRandom(5);
-      const cluster = names(5000);
-      const groups = copysets(cluster, { replicas: 3, scatterWidth: 2, random: random.next });
-      const rounds = 20_000;
-      let lost = 0;
-      for (let round = 0; round < rounds; round++) {
-        const down = new Set<string>();
-        while (down.size < 50) down.add(cluster[random.index(5000)]!);
-        // A group is lost if all of it is down; only groups of a node that is down need a look.
-        if (lostGroup(groups, down)) lost += 1;
-      }
-      expect(Math.abs(lost / rounds - 0.0015)).toBeLessThan(0.001);
-    },
-  );
 });
-
-function lostGroup(groups: readonly (readonly string[])[], down: ReadonlySet<string>): boolean {
-  const counts = new Map<number, number>();
-  for (const node of down) {
-    const group = groupOf(groups).get(node);
-    if (group !== undefined) counts.set(group, (counts.get(group) ?? 0) + 1);
-  }
-  return [...counts].some(([group, count]) => count === groups[group]!.length);
-}
-
-const groupIndexes = new WeakMap<object, Map<string, number>>();
-
-function groupOf(groups: readonly (readonly string[])[]): Map<string, number> {
-  let index = groupIndexes.get(groups);
-  if (!index) {
-    index = new Map(groups.flatMap((group, place) => group.map((node) => [node, place] as const)));
-    groupIndexes.set(groups, index);
-  }
-  return index;
-}

@@ -137,7 +137,7 @@ const checkers: Record<string, (pick: Picker, isExpected: IsExpected) => Case> =
   },
 };
 
-test.each(Object.keys(checkers))("results of %s", { tags: "long" }, (checker) => {
+test.each(Object.keys(checkers))("results of %s", (checker) => {
   for (let seed = 1; seed <= 30; seed++) {
     const pick = picker(seed);
     const right = pick<Data[] | undefined>([undefined, [1], [1, 2], [null]]);
@@ -164,7 +164,7 @@ test.each(Object.keys(checkers))("results of %s", { tags: "long" }, (checker) =>
   }
 });
 
-test("searches with the same printed bounds reach the same states", { tags: "long" }, () => {
+test("searches with the same printed bounds reach the same states", () => {
   const counting: AnyProtocol = {
     name: "counting",
     start(_self, saved, out) {

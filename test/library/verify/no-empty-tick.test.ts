@@ -472,7 +472,7 @@ describe("many seeds", () => {
     expect([report.holds, report.remarks]).toEqual([true, []]);
   });
 
-  test("fail at once where time never advances", { tags: "long" }, () => {
+  test("fail at once where time never advances", () => {
     const echo = counter({ onTimer: (_state: State, _timer: string, out: Out) => out.setTimer("tick", [0, 0]) });
     const report = checkSeeds({ seeds: 3, run: () => ({ protocol: echo }), properties: [isUp] });
     expect([report.total, report.passed]).toEqual([1, 0]);

@@ -170,7 +170,7 @@ describe("long and branching runs", () => {
     return { work, run: simulate({ protocol: { ann, db }, ...steady, untilMs: 1e6 }) };
   }
 
-  test("each line runs once in a simulation, and once more when the run is replayed", { tags: "long" }, () => {
+  test("each line runs once in a simulation, and once more when the run is replayed", () => {
     const { work, run } = counting(3000);
     expect([run.states.db!.count, work.lines]).toEqual([3000, 3000]);
     const [before, last] = snapshots(run)

@@ -1,5 +1,9 @@
 /** The central case of each kind's chapter, as it shows in a problem's explanations or in its data. */
-export const centralCases: { readonly [kind: string]: RegExp } = {
+import { expect } from "vitest";
+import type { ProblemKind } from "../../../../lib/course/problems/kind";
+import { roundOf } from "../../../../lib/course/problems/problem";
+
+const centralCases: { readonly [kind: string]: RegExp } = {
   // A pair in which one is enough.
   "how-available": /1 − [\d.]+ ×/,
   // The bottleneck is not the database, thanks to the cache.
@@ -31,3 +35,14 @@ export const centralCases: { readonly [kind: string]: RegExp } = {
   "what-to-compensate": /timed out, so it may be done/,
   "serial-orders": /which is (?:a lost update|write skew)/,
 };
+
+export function expectCentralCase(kind: ProblemKind, seed: number): void {
+  const explained = roundOf(kind, seed).map(
+    ({ given }) =>
+      kind
+        .choices(given)
+        .map((choice) => kind.explain(given, choice).why)
+        .join(" ") + JSON.stringify(given),
+  );
+  expect(explained, `round ${seed}`).toContainEqual(expect.stringMatching(centralCases[kind.id.split("/")[1]!]!));
+}

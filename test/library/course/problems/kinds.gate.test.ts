@@ -6,8 +6,7 @@ import { kinds } from "../../../../lib/course/problems/kinds";
 import { noneOfThese } from "../../../../lib/course/problems/none-of-these";
 import { aimsOf, drawProblem, mark, readProblem, roundOf } from "../../../../lib/course/problems/problem";
 import type { Problem } from "../../../../lib/course/problems/problem";
-import { sampledIf } from "../../../support/sample";
-import { centralCases } from "./central-cases";
+import { expectCentralCase } from "./central-cases";
 
 const seeds = 200;
 const here = (path: string): URL => new URL(path, import.meta.url);
@@ -85,19 +84,7 @@ describe.each(kinds.map((kind) => [nameOf(kind), kind] as const))("%s", (name, k
     }
   });
 
-  for (const rounds of [2, 20])
-    test(`each of ${rounds} rounds contains the chapter's central case`, sampledIf(rounds === 2), () => {
-      for (let seed = 1; seed <= rounds; seed++) {
-        const explained = roundOf(kind, seed).map(
-          ({ given }) =>
-            kind
-              .choices(given)
-              .map((choice) => kind.explain(given, choice).why)
-              .join(" ") + JSON.stringify(given),
-        );
-        expect(explained, `round ${seed}`).toContainEqual(expect.stringMatching(centralCases[name]!));
-      }
-    });
+  test.each([1, 2])("round %i contains the chapter's central case", (seed) => expectCentralCase(kind, seed));
 
   test("every choice is explained, in a figure that fits a phone and by a run that is safe", () => {
     for (const { given } of roundOf(kind, 1)) {

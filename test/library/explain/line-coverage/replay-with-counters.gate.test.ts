@@ -12,17 +12,13 @@ test.each(brokenProtocols)("$name, in stormy simulations", ({ protocol }) => {
   }
 });
 
-test.each(["second vote", "missing term check", "vote counted twice"])(
-  "%s, in the checker's run",
-  { tags: "long" },
-  (mistake) => {
-    const { protocol, property, time, faults = {}, firings } = brokenProtocols.find(({ name }) => name === mistake)!;
-    const bounds = { time, faults, ...(firings === undefined ? {} : { firings }) };
-    const { differsAt, steps } = linesOfRun(explore({ protocol, properties: [property], ...bounds }).counterexample!);
-    expect(differsAt).toBeUndefined();
-    expect(steps.length).toBeGreaterThan(3);
-  },
-);
+test.each(["second vote", "missing term check", "vote counted twice"])("%s, in the checker's run", (mistake) => {
+  const { protocol, property, time, faults = {}, firings } = brokenProtocols.find(({ name }) => name === mistake)!;
+  const bounds = { time, faults, ...(firings === undefined ? {} : { firings }) };
+  const { differsAt, steps } = linesOfRun(explore({ protocol, properties: [property], ...bounds }).counterexample!);
+  expect(differsAt).toBeUndefined();
+  expect(steps.length).toBeGreaterThan(3);
+});
 
 test("a handler that throws has a step, which says so", () => {
   const protocol = { ...raft({ members: 3 }), onTimer: (): void => void JSON.parse("") };

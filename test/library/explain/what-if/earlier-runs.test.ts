@@ -10,7 +10,7 @@ import { playerOf } from "../../../support/evaluate";
 type Sample = SharedRun & { readonly name: string; readonly release: string; readonly code: string };
 const samples = JSON.parse(readFileSync(new URL("earlier-runs.json", import.meta.url), "utf8")) as Sample[];
 
-test.each(samples)("a link of $release into $name replays, and can be changed", { tags: "long" }, async (link) => {
+test.each(samples)("a link of $release into $name replays, and can be changed", async (link) => {
   const player = playerOf([`player((() => { ${link.code} })());`]);
   const play = (changes: Sample["changes"]) => answerRequest({ player, changes, event: 0, show: true }) as ChangedRun;
   const sent = play(await changesToRepeat(link, play));

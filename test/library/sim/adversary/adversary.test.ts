@@ -1,50 +1,10 @@
 /** The adversary keeps to the contract, ends calmly, has each of its ingredients, and leaves plain data behind. */
-import { adversary, always, checkSeeds, playSchedule, raft, raftElection, simulate, withClients } from "distlab";
+import { adversary, always, checkSeeds, playSchedule, raftElection, simulate } from "distlab";
 import type { AdversaryOptions, Fault, Protocol, Run, TraceEvent } from "distlab";
 import { describe, expect, test } from "vitest";
-import { lazy } from "../../../support/lazy";
+import { faultsOf, runOf, runs, seeds, servers } from "./adversary-setup";
 
-const servers = ["A", "B", "C"];
-const operations = Array.from({ length: 8 }, (_, index) => ({ kind: "put" as const, key: "x", value: `${index}` }));
-const protocol = withClients(raft({ members: 3 }), { Ann: { operations, pauseMs: [0, 300] } });
-const seeds = (count: number) => Array.from({ length: count }, (_, index) => index + 1);
-const runOf = (seed: number, options: AdversaryOptions = {}): Run =>
-  simulate({ protocol, seed, untilMs: 3000, faults: adversary({ servers, untilMs: 2000, ...options }) });
-const runs = lazy(() => seeds(60).map((seed) => runOf(seed)));
-const faultsOf = ({ options }: Run) => options.faults!;
 const wordFor = (fault: Fault) => (fault.kind === "link" ? Object.keys(fault.options)[0]! : fault.kind);
-
-test("its faults are plain data, and give the same run without it", { tags: "long" }, () => {
-  for (const run of runs()) {
-    const again = simulate({ ...run.options, faults: JSON.parse(JSON.stringify(faultsOf(run))) as Fault[] });
-    expect(JSON.stringify([again.trace.events, again.events])).toBe(JSON.stringify([run.trace.events, run.events]));
-  }
-});
-
-test(
-  "a seed gives the same faults again, also without a trace and with an adversary that was used before",
-  { tags: "long" },
-  () => {
-    const faults = adversary({ servers, untilMs: 2000 });
-    for (const seed of seeds(5)) {
-      expect(faultsOf(simulate({ protocol, seed, untilMs: 3000, faults, trace: false }))).toEqual(
-        faultsOf(runs()[seed - 1]!),
-      );
-    }
-  },
-);
-
-test("it ends calmly: every node is up, and no message is lost any more", { tags: "long" }, () => {
-  for (const { states, trace } of runs()) {
-    expect(Object.values(states)).not.toContain(null);
-    const trouble = ["lose", "crash", "cut", "heal", "start", "pause", "resume", "duplicate"];
-    expect(trace.events.filter(({ kind, at }) => at > 2000 && trouble.includes(kind))).toEqual([]);
-  }
-});
-
-test("no fault is without effect, such as a partition with all nodes on one side", () => {
-  expect(runs().flatMap(({ notes }) => notes)).toEqual([]);
-});
 
 describe("some seeds have", () => {
   const share = (has: (run: Run) => boolean) => runs().filter(has).length / runs().length;

@@ -156,7 +156,7 @@ test("a widening is undecided if its own bound on timers cuts it short, or if no
   expect(Object.values(outcomes({ properties: [] }))).not.toContain("holds");
 });
 
-test("nodes that are assumed to stay down explain their own restarts, and no others", { tags: "long" }, () => {
+test("nodes that are assumed to stay down explain their own restarts, and no others", () => {
   const assuming = (nodes: string) =>
     outcomes({
       properties: [atMostTwo],

@@ -1,27 +1,11 @@
 /** Stopping early, and saying so. */
-import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { buildSync } from "esbuild";
 import { describe, expect, test } from "vitest";
-import { always } from "../../../../lib/base/protocol";
-import type { Protocol } from "../../../../lib/base/protocol";
 import { explore } from "../../../../lib/verify/explore";
 import type { Progress } from "../../../../lib/verify/explore";
 import { exploreMachine } from "./machine";
 import type { Claim, Machine } from "./machine";
-
-type Grid = { x: number; y: number };
-
-/** Endless: from every place one can go right or up. */
-const endless: Machine<Grid> = {
-  initial: { x: 0, y: 0 },
-  next: ({ x, y }) => [
-    { x: x + 1, y },
-    { x, y: y + 1 },
-  ],
-};
+import { endless, growing, invariants } from "./limits-setup";
+import type { Grid } from "./limits-setup";
 
 const properties: readonly Claim<Grid>[] = [
   { kind: "always", name: "x is not negative", holds: ({ x }) => x >= 0 },
@@ -103,69 +87,13 @@ describe("limits", () => {
   });
 });
 
-test("a process with a small heap survives an endless machine, and says how far it went", { tags: "long" }, () => {
-  const folder = mkdtempSync(join(tmpdir(), "explore-"));
-  const outfile = join(folder, "endless.cjs");
-  const contents = `
-    import { exploreMachine } from "./test/library/verify/explore/machine";
-    const step = (list, last) => ({ list: [...list.slice(-40), last] });
-    const next = ({ list }) => [step(list, list.at(-1) + 1), step(list, list[0] + 1)];
-    console.log(String(exploreMachine({ machine: { initial: { list: [0] }, next } })));`;
-  try {
-    buildSync({
-      stdin: { contents, resolveDir: process.cwd() },
-      outfile,
-      bundle: true,
-      platform: "node",
-      format: "cjs",
-    });
-    const { status, stdout } = spawnSync(process.execPath, ["--max-old-space-size=60", outfile], { encoding: "utf8" });
-    expect(stdout).toMatch(/checked [\d,]+ states up to depth \d+, then ran out of memory/);
-    expect(status).toBe(0);
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
-});
-
-test("progress is reported while it runs", () => {
-  const reports: Progress[] = [];
-  const within = (): boolean => reports.length < 3;
-  exploreMachine({ machine: endless, within, onProgress: (progress) => reports.push(progress) });
-  const [first, , last] = reports;
-  expect(last!.distinct).toBeGreaterThan(first!.distinct);
-  expect(last!.milliseconds).toBeGreaterThan(first!.milliseconds);
-  expect(last!.waiting).toBeGreaterThan(0);
-  expect(last!.generated).toBeGreaterThan(last!.distinct);
-});
-
 describe("what never ends", () => {
-  const growing: Protocol<{ n: number }, null, "tick"> = {
-    name: "growing",
-    members: ["A"],
-    start(_self, _saved, out) {
-      out.setTimer("tick", [1, 1]);
-      return { n: 0 };
-    },
-    onMessage() {},
-    onTimer(state, _timer, out) {
-      state.n += 1;
-      out.setTimer("tick", [1, 1]);
-    },
-  };
-  const invariants = [always<{ n: number }>("it is not negative", (world) => world.state("A")!.n >= 0)];
-
   test("ends with an honest verdict and the option to set, though no limit was given", () => {
     const found = explore({ protocol: growing, properties: invariants });
     expect(found).toMatchObject({ holds: false, complete: false, stoppedBy: "depth", distinct: 10_001 });
     expect(found.verdicts[0]).toMatchObject({ outcome: "unknown" });
     expect(String(found)).toContain("Not all states were seen: there are more beyond 10,000 steps.");
     expect(String(found)).toContain("set `limits: { depth: … }` higher");
-  });
-
-  test("goes on for as long as it is asked to, and then needs no advice", () => {
-    const found = explore({ protocol: growing, properties: invariants, limits: { depth: 12_000 } });
-    expect(found).toMatchObject({ distinct: 12_001, stoppedBy: "depth" });
-    expect(found.advice).toBeUndefined();
   });
 
   test("shows its progress at once to who asks for it", () => {

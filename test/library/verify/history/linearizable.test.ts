@@ -203,7 +203,7 @@ describe("the other models", () => {
     expect(verdict(queue, ...before, ["B", dequeue, null, 4, 5]).verdict).toBe("violation");
   });
 
-  test("a long queue's mistake is small", { tags: "long" }, () => {
+  test("a long queue's mistake is small", () => {
     const rows: Short[] = [];
     for (let at = 0; at < 300; at++) {
       rows.push(["A", enqueue(at), null, 10 * at, 10 * at + 4], ["B", dequeue, at, 10 * at + 1, 10 * at + 9]);

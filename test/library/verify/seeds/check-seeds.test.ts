@@ -165,7 +165,7 @@ describe("time", () => {
     return !phases.includes("commit") || phases.includes("precommitted") || "P1 has committed, and P2 was not told";
   });
 
-  it("keeps a smaller run of a synchronous protocol to the times of its network", { tags: "long" }, () => {
+  it("keeps a smaller run of a synchronous protocol to the times of its network", () => {
     const report = checkSeeds({ seeds: 20, run: bounded, properties: [committed] });
     for (const { smallest } of [report]) {
       expect(smallest!.trace.time).toBe("ms");

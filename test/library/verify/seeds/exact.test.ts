@@ -49,7 +49,7 @@ function expectSame(options: SimulateOptions): Run {
 const seeds = Array.from({ length: 40 }, (_, index) => index + 1);
 
 describe("an exact schedule", () => {
-  it("repeats elections with crashes within steps, partitions, losses and copies", { tags: "long" }, () => {
+  it("repeats elections with crashes within steps, partitions, losses and copies", () => {
     const protocol = raftElection({ members: 3 });
     for (const seed of seeds) {
       const rough = { nodes: protocol.members!, crashes: 3, partitions: 1, duplication: 0.3 };

@@ -13,7 +13,7 @@ import {
 import type { AnyProtocol, ExploreOptions, Out, SimulateOptions } from "distlab";
 import { describe, expect, test } from "vitest";
 import { subjects } from "../../protocols/subjects";
-import { randomOptions } from "../../sim/random-options";
+import { replayDoubts } from "./shared-variables-setup";
 
 type State = { self: string; value: number };
 type OnTimer = (state: State, timer: string, out: Out<null, string>) => void;
@@ -188,17 +188,6 @@ test("statistics that only update themselves need no reload", () => {
 test("a state that rightly never changes holds, if a handler has an effect", () => {
   const refusing = systemWith((state, _timer, out) => out.send(state.self, null));
   expect([explore(refusing).holds, checkSeeds(seedsOf(() => refusing)).holds]).toEqual([true, true]);
-});
-
-/** The doubts of a replay, where each call of `run` builds the protocols anew. */
-function replayDoubts(seed: number, run: () => SimulateOptions): readonly string[] {
-  const options = { run, properties: [], check: () => true as const };
-  const { doubts } = checkSeeds({ ...options, seeds: [seed], shrink: false, reload: () => options });
-  return doubts.map(({ text }) => text).filter((text) => text.includes("behaves differently"));
-}
-
-test("no kind of fault makes a replay differ", { tags: "long" }, () => {
-  for (let seed = 1; seed <= 200; seed++) expect(replayDoubts(seed, () => randomOptions(seed))).toEqual([]);
 });
 
 test.each(Object.entries(subjects))("%s behaves the same in a replay", (_name, subject) => {

@@ -1,0 +1,4 @@
+/** More random designs than in the quick tests. */
+import { testDesigns } from "./random-pictures";
+
+testDesigns(4, 30);

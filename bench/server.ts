@@ -50,7 +50,7 @@ async function untilAnswer(start: (port: number) => ChildProcess): Promise<numbe
   const child = start(port);
   const ended = new Promise((resolve) => child.once("exit", resolve));
   for (;;) {
-    const answered = await fetch(`http://127.0.0.1:${port}/api/status?token=${token}`).catch(() => null);
+    const answered = await fetch(`http://127.0.0.1:${port}/api/kernels?token=${token}`).catch(() => null);
     if (answered?.ok === true) break;
     await pause(2);
   }
@@ -108,11 +108,11 @@ class Connection {
   }
 
   static async open(server: CourseServer, path: string): Promise<Connection> {
-    const response = await fetch(`http://127.0.0.1:${server.port}/api/sessions?token=${token}`, {
+    const response = await fetch(`http://127.0.0.1:${server.port}/api/kernels?token=${token}`, {
       method: "POST",
-      body: JSON.stringify({ path, type: "notebook", name: path, kernel: { name: "tslab" } }),
+      body: JSON.stringify({ path }),
     });
-    const { kernel } = (await response.json()) as { kernel: { id: string } };
+    const kernel = (await response.json()) as { id: string };
     const url = `ws://127.0.0.1:${server.port}/api/kernels/${kernel.id}/channels?session_id=bench&token=${token}`;
     const socket = new WebSocket(url);
     await new Promise((resolve) => socket.once("open", resolve));

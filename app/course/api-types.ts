@@ -1,5 +1,5 @@
-// The server's HTTP API beyond Jupyter's: the types of the /course routes. The page, the command line and the tests
-// import these types; nothing here runs. Every route needs the same log-in as /api.
+// The types of the server's HTTP API. The page, the command line and the tests
+// import these types; nothing here runs. Every route needs the log-in.
 //
 //   GET   /course                                  CourseMap
 //   GET   /course/search                           SearchIndexEntry[]: the search index, in the course's order
@@ -35,10 +35,8 @@
 //
 // A chapter is saved as the learner's copy, and read from there when there is one: the path stays the same.
 //
-// Saving a notebook goes through PUT /api/contents/… with one more field in the body, `distlab_base`: the `hash` of the
-// model that the edit is based on (from GET ?content=1 or ?hash=1, or from the last PUT's answer). A header `If-Match:
-// "<hash>"` does the same. When the file has changed since, the answer is 409 ContentsConflict and nothing is written.
-// `distlab_base: null` means "this file must not exist yet". Without either the save goes through, as in Jupyter.
+// Notebooks are read with GET /api/contents/PATH, and saved by a PUT of { content, distlab_base }, which is answered
+// with 409 if the file's `hash` is no longer `distlab_base`. POST /api/kernels { path } gives a notebook's kernel.
 //
 // A cell's request should carry `metadata.cellId`, as JupyterLab's does: `Execution` then identifies the output's cell.
 
@@ -367,13 +365,6 @@ export interface Grader {
   /** The reference solution; null unless the exercise is passed or the learner has explicitly requested it. */
   solution(id: string, isRequested: boolean, step?: number): Promise<ReferenceSolution | null>;
   typeErrors(id: string, content: string): Promise<readonly AnswerTypeError[]>;
-}
-
-/** The file changed since `distlab_base`; nothing was written. */
-export interface ContentsConflict extends ErrorBody {
-  readonly reason: "conflict";
-  /** The file's current version; null if the file was deleted. */
-  readonly current: { readonly hash: string; readonly last_modified: string } | null;
 }
 
 /** An entry of the search index, with its location in a chapter. */

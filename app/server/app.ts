@@ -7,29 +7,27 @@ import { Answers } from "../work/answers";
 import { notSavedHeader } from "../work/record-paths";
 import { ProgressRecords } from "../work/progress-records";
 import { NotFoundError } from "../work/store";
-import { Contents } from "./contents";
-import { contentsRoutes, filesRoute } from "./contents-routes";
 import { chapterPageRoutes } from "./chapter-pages";
 import { courseMap, courseRoutes } from "./course-routes";
 import type { Grader } from "../course/api-types";
 import { HttpError, notFound } from "./errors";
-import { kernelRoutes, sessionRoutes } from "./kernel-routes";
+import { filesRoute, notebookRoutes } from "./file-routes";
+import { kernelRoutes } from "./kernel-routes";
 import type { Kernels } from "./kernels";
 import { parseLargeSaveRequest, largeFileBytes } from "./large-notebooks";
 import { loginPage } from "./login";
+import { NotebookFiles } from "./notebook-files";
 import { pageRoutes } from "./page-files";
 import { CoursePaths } from "./paths";
-import { routeParameter, queryField } from "./requests";
+import { queryField } from "./requests";
 import { commonHeaders, dataPolicy, pagePolicy, pathPrefix } from "./security";
 import type { RequestDetails, Security } from "./security";
-import { Sessions } from "./sessions";
-import { statusRoute } from "./status-route";
 import { v1Protocol } from "./websocket-frames";
 import { DiskStore } from "../work/disk/disk-store";
 import fastifyWebsocket from "@fastify/websocket";
 import fastify from "fastify";
 
-/** The body size limit for all requests except saving a file. */
+/** The body size limit for all requests except saving a notebook. */
 const maxBodyBytes = 1024 * 1024;
 /** The size limit for a WebSocket message from a page to a kernel. */
 const maxMessageBytes = 32 * 1024 * 1024;
@@ -65,7 +63,7 @@ function withoutToken(url: string): string {
 }
 
 /** Checks host, origin and login before any route runs or a WebSocket opens. */
-function addSecurityHook(app: FastifyInstance, options: AppOptions, onActivity: () => void): void {
+function addSecurityHook(app: FastifyInstance, options: AppOptions): void {
   app.addHook("onRequest", async (request, reply) => {
     const security = options.security();
     const details = requestDetailsOf(request);
@@ -86,7 +84,6 @@ function addSecurityHook(app: FastifyInstance, options: AppOptions, onActivity: 
       const prefix = pathPrefix(details);
       return reply.header("Set-Cookie", security.cookie(prefix)).redirect(prefix + withoutToken(request.url), 302);
     }
-    onActivity();
     return undefined;
   });
 }
@@ -100,10 +97,10 @@ function setHeaders(reply: FastifyReply, path: string, host: string): void {
 /** Parses every body as JSON, regardless of its Content-Type: Jupyter's client labels some bodies as plain text. */
 function addJsonParser(app: FastifyInstance): void {
   app.removeAllContentTypeParsers();
-  app.addContentTypeParser("*", { parseAs: "buffer" }, async (request: FastifyRequest, bytes: Buffer) => {
+  app.addContentTypeParser("*", { parseAs: "buffer" }, async (_request: FastifyRequest, bytes: Buffer) => {
     if (bytes.length === 0) return undefined;
-    // Only requests that save a file may be this large. They are parsed in a worker thread.
-    if (bytes.length >= largeFileBytes) return parseLargeSaveRequest(routeParameter(request, "*"), bytes);
+    // Only requests that save a notebook may be this large. They are parsed in a worker thread.
+    if (bytes.length >= largeFileBytes) return parseLargeSaveRequest(bytes);
     try {
       return JSON.parse(bytes.toString()) as unknown;
     } catch {
@@ -150,8 +147,6 @@ function addNotSavedHook(app: FastifyInstance): () => void {
 /** Creates the server, which is not listening yet. */
 export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   const { root, learner, kernels } = options;
-  const startTime = new Date();
-  let lastActivity = startTime;
   const app = fastify({
     bodyLimit: maxBodyBytes,
     forceCloseConnections: true,
@@ -167,19 +162,14 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   });
   addJsonParser(app);
   setErrorHandlers(app, options.report);
-  addSecurityHook(app, options, () => {
-    lastActivity = new Date();
-  });
+  addSecurityHook(app, options);
   const reportSaveError = addNotSavedHook(app);
   options.grader?.onSaveError?.(reportSaveError);
   const paths = new CoursePaths(root, learner);
-  const sessions = new Sessions(kernels);
-  const contents = new Contents(paths);
-  contentsRoutes(app, contents);
+  const notebooks = new NotebookFiles(paths);
+  notebookRoutes(app, notebooks);
   filesRoute(app, paths);
   kernelRoutes(app, kernels);
-  sessionRoutes(app, sessions);
-  statusRoute(app, kernels, { started: startTime, lastActivity: () => lastActivity });
   const store = new GuardedStore(paths);
   const course = {
     reader: new CourseReader(paths, "listing"),
@@ -199,7 +189,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   });
   chapterPageRoutes(app, options.pageFolder, {
     ...course,
-    contents,
+    notebooks,
     map: () => courseMap(course),
     predictions: () => course.records.predictions(),
     report: options.report,

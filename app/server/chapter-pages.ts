@@ -7,16 +7,14 @@ import { toFailurePage } from "../course/famous-failures";
 import { parseFailurePageName, pageIdPatternSource } from "../course/notebook-ids";
 import { Prerenderer, clientRenderedPage } from "../course/prerender";
 import type { Answers } from "../work/answers";
-import type { Contents } from "./contents";
-import type { ContentsModel } from "./contents-model";
 import type { CourseMap, Grader, ChapterHydrationData } from "../course/api-types";
 import { HttpError } from "./errors";
 import { SerialisedJson } from "./large-notebooks";
+import type { NotebookFiles } from "./notebook-files";
 import { routeParameter } from "./requests";
 
 export interface ChapterPageServices {
-  /** Reads the notebooks' files. */
-  readonly contents: Contents;
+  readonly notebooks: NotebookFiles;
   /** The learner's answer files for exercises. */
   readonly answers: Answers;
   readonly grader: Grader | null;
@@ -56,12 +54,11 @@ export function chapterPageRoutes(app: FastifyInstance, pageFolder: string, serv
   const renderChapter = async (id: string): Promise<string> => {
     const index = await readFile(join(pageFolder, "index.html"), "utf8");
     try {
-      const readNotebook = (content: boolean): Promise<ContentsModel> =>
-        services.contents.get(`notebooks/${id}.ipynb`, { type: "notebook", format: null, content, hash: true });
-      const [map, predictions, { hash = "" }] = await Promise.all([
+      const path = `notebooks/${id}.ipynb`;
+      const [map, predictions, { hash }] = await Promise.all([
         services.map(),
         services.predictions(),
-        readNotebook(false),
+        services.notebooks.read(path, false),
       ]);
       const chapterExercises = map.chapters.find((chapter) => chapter.id === id)?.exercises ?? [];
       const exercises = (
@@ -71,7 +68,7 @@ export function chapterPageRoutes(app: FastifyInstance, pageFolder: string, serv
       const cachedPage = await prerenderer.cachedPage(index, hydrationData);
       if (cachedPage !== null) return cachedPage;
       // The file may have changed since its hash was read.
-      const { content, hash: version = "" } = await readNotebook(true);
+      const { content, hash: version } = await services.notebooks.read(path, true);
       // A very large notebook arrives already serialised, and is not prerendered.
       if (content instanceof SerialisedJson) return clientRenderedPage(index, id);
       return await prerenderer.chapterPage(index, { ...hydrationData, version }, content as object);

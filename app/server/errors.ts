@@ -36,8 +36,17 @@ export const restartNeeded = (): HttpError =>
     "The course has been updated since this server started. Stop it with Ctrl-C, and start it again.",
   );
 
+/** Converts a task's file system errors to HTTP errors that name the client's path. */
+export async function withHttpErrors<Result>(path: string, task: Promise<Result>): Promise<Result> {
+  try {
+    return await task;
+  } catch (error) {
+    throw fileErrorToHttp(error, path) ?? error;
+  }
+}
+
 /** Converts a file system error to an HTTP error with a readable message; null for an unknown code. */
-export function fileErrorToHttp(error: unknown, path: string): HttpError | null {
+function fileErrorToHttp(error: unknown, path: string): HttpError | null {
   switch (errorCode(error)) {
     case "ENOENT":
     case "ENOTDIR":

@@ -1,12 +1,11 @@
-// Jupyter's routes for kernels and sessions, and the WebSocket that carries a kernel's messages.
+// The routes for kernels, and the WebSocket that carries a kernel's messages. The page talks to a kernel through
+// Jupyter's client library, which fixes the addresses below /api/kernels/:id.
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { WebSocket } from "@fastify/websocket";
 import { messageOf } from "../../lib/base/text/error-message";
-import { HttpError } from "./errors";
-import type { Kernels } from "./kernels";
+import { badRequest, HttpError } from "./errors";
+import { kernelName, type Kernels } from "./kernels";
 import { requestBody, routeParameter, queryField } from "./requests";
-import { requireKernelName } from "./sessions";
-import type { Sessions } from "./sessions";
 import { BadFrame, decodeFrame, encodeFrame } from "./websocket-frames";
 
 /** A page with more unsent data than this is disconnected, to bound the server's memory. It may reconnect. */
@@ -25,10 +24,12 @@ async function withStartError(task: Promise<void>): Promise<void> {
 
 export function kernelRoutes(app: FastifyInstance, kernels: Kernels): void {
   app.get("/api/kernels", async () => kernels.list());
-  app.post("/api/kernels", async (request, reply) => {
-    requireKernelName(requestBody(request)["name"]);
-    const { model } = kernels.start();
-    return reply.code(201).header("Location", `/api/kernels/${model.id}`).send(model);
+  app.post("/api/kernels", async (request) => {
+    const { path, name = kernelName } = requestBody(request);
+    if (typeof path !== "string") throw badRequest("path must be the path of a notebook.");
+    if (name !== kernelName)
+      throw badRequest(`The kernel ${JSON.stringify(name)} is not available here; "${kernelName}" is.`);
+    return (await kernels.open(path)).model;
   });
   app.get("/api/kernels/:id", async (request) => kernels.get(routeParameter(request, "id")).model);
   app.delete("/api/kernels/:id", async (request, reply) => {
@@ -88,17 +89,4 @@ function connectSocket(kernels: Kernels, id: string, session: string, socket: We
 function toBuffer(data: Buffer | ArrayBuffer | Buffer[]): Buffer {
   if (Buffer.isBuffer(data)) return data;
   return Array.isArray(data) ? Buffer.concat(data) : Buffer.from(data);
-}
-
-export function sessionRoutes(app: FastifyInstance, sessions: Sessions): void {
-  app.get("/api/sessions", async () => sessions.list());
-  app.post("/api/sessions", async (request, reply) => {
-    const model = await sessions.open(requestBody(request));
-    return reply.code(201).header("Location", `/api/sessions/${model.id}`).send(model);
-  });
-  app.get("/api/sessions/:id", async (request) => sessions.get(routeParameter(request, "id")));
-  app.delete("/api/sessions/:id", async (request, reply) => {
-    await sessions.close(routeParameter(request, "id"));
-    return reply.code(204).send();
-  });
 }

@@ -14,28 +14,35 @@ const maxUnusedKernels = 3;
 
 /**
  * Starts a kernel's process.
- * @param notebookPath the notebook that it is for, if that is known
+ * @param notebookPath the notebook that it is for
  */
-export type StartProcess = (notebookPath?: string) => Promise<KernelProcessHandle & { kill(): void }>;
+export type StartProcess = (notebookPath: string) => Promise<KernelProcessHandle & { kill(): void }>;
 
 export class Kernels {
   private readonly kernels = new Map<string, Kernel>();
+  /** The id of each notebook's last kernel, by its path. That kernel may have been shut down. */
+  private readonly idsByPath = new Map<string, string>();
   private closed = false;
 
   constructor(private readonly startProcess: StartProcess) {}
 
-  start(notebookPath?: string): Kernel {
+  /** The notebook's kernel, so that a reloaded page or a second tab gets the same one. Restarts it if it has died. */
+  async open(notebookPath: string): Promise<Kernel> {
+    const kernel = this.kernels.get(this.idsByPath.get(notebookPath) ?? "");
+    if (kernel === undefined) return this.start(notebookPath);
+    await kernel.restartIfDead();
+    return kernel;
+  }
+
+  private start(notebookPath: string): Kernel {
     const kernel = new Kernel(randomUUID(), kernelName, async () => {
       const process = await this.startProcess(notebookPath);
       if (this.closed) process.kill();
       return process;
     });
     this.kernels.set(kernel.id, kernel);
+    this.idsByPath.set(notebookPath, kernel.id);
     return kernel;
-  }
-
-  has(id: string): boolean {
-    return this.kernels.has(id);
   }
 
   /** @throws HttpError 404 */

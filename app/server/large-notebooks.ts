@@ -8,10 +8,10 @@ import { badRequest } from "./errors";
 export const largeFileBytes = 2 * 1024 * 1024;
 
 export type LargeFileRequest =
-  /** Parses the body of a request to save the file at `path`. */
-  | { readonly kind: "save"; readonly path: string; readonly body: Uint8Array }
-  /** Reads a notebook's file, and serialises it as JSON for a client. */
-  | { readonly kind: "read"; readonly path: string };
+  /** Parses the body of a request to save a notebook. */
+  | { readonly kind: "save"; readonly bytes: Uint8Array }
+  /** Parses a notebook's file, and serialises it as JSON for a client. */
+  | { readonly kind: "read"; readonly bytes: Uint8Array };
 
 export type LargeFileResponse =
   /** `bytes` is the notebook's JSON or the content to write. `fields` is the rest of a save request's body. */
@@ -36,13 +36,13 @@ async function runInWorker(request: LargeFileRequest): Promise<Extract<LargeFile
   return response;
 }
 
-/** Reads a notebook's file in the worker. @throws HttpError 400 if the notebook is invalid */
-export async function readLargeNotebook(path: string): Promise<SerialisedJson> {
-  return new SerialisedJson((await runInWorker({ kind: "read", path })).bytes!);
+/** Parses a notebook's file in the worker. @throws HttpError 400 if the notebook is invalid */
+export async function readLargeNotebook(bytes: Uint8Array): Promise<SerialisedJson> {
+  return new SerialisedJson((await runInWorker({ kind: "read", bytes })).bytes!);
 }
 
 /** Parses a save request in the worker. The result's `content` holds the bytes to write. @throws HttpError 400 */
-export async function parseLargeSaveRequest(path: string, body: Uint8Array): Promise<unknown> {
-  const { fields, bytes } = await runInWorker({ kind: "save", path, body });
+export async function parseLargeSaveRequest(body: Uint8Array): Promise<unknown> {
+  const { fields, bytes } = await runInWorker({ kind: "save", bytes: body });
   return bytes === undefined ? fields : { ...(fields as object), content: bytes };
 }

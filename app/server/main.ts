@@ -109,7 +109,7 @@ interface KernelProcesses {
 }
 
 /** The file that a page shows for a path: the learner's copy of a chapter, their own notebook, or the course's. */
-function notebookFile({ root, learner }: Settings, apiPath = ""): string | undefined {
+function notebookFile({ root, learner }: Settings, apiPath: string): string | undefined {
   const name = /^notebooks\/([\w-]+\.ipynb)$/.exec(apiPath)?.[1];
   const folders = [join(learner, copiesFolder), join(learner, "notebooks"), join(root, "notebooks")];
   return name && folders.map((folder) => join(folder, name)).find((path) => existsSync(path));

@@ -7,7 +7,7 @@ import { basename, dirname, join, relative, sep } from "node:path";
 import { ChapterCopies } from "../work/disk/chapter-copies";
 import { errorCode, makeFolder } from "../work/disk/files";
 import type { CourseFolders } from "../course/folders";
-import { forbidden, fileErrorToHttp, notFound, restartNeeded } from "./errors";
+import { forbidden, notFound, restartNeeded, withHttpErrors } from "./errors";
 import { watchForNewerCourse } from "./detect-update";
 
 /** The access allowed in each top-level folder. The server treats other folders as if they did not exist. */
@@ -34,10 +34,6 @@ export interface CoursePath {
   /** The path on disk, with all symlinks resolved. */
   readonly absolute: string;
   readonly exists: boolean;
-  /** For a path in the learner's folder: the same path in the course, if it exists. A folder listing merges both. */
-  readonly fallbackPath?: string;
-  /** For a course file that the learner has no copy of: the learner's folder, where a save would write it. */
-  readonly saveFolder?: string;
 }
 
 function isSafeSegment(segment: string): boolean {
@@ -82,15 +78,6 @@ async function resolveExisting(absolute: string): Promise<{ real: string; missin
 
 /** The file name of a notebook directly in notebooks/, such as "05-two-generals.ipynb"; otherwise null. */
 const chapterName = (path: string): string | null => /^notebooks\/([^/]+\.ipynb)$/i.exec(path)?.[1] ?? null;
-
-/** Converts a task's file system errors to HTTP errors that name the client's path. */
-async function withHttpErrors<Result>(path: string, task: Promise<Result>): Promise<Result> {
-  try {
-    return await task;
-  } catch (error) {
-    throw fileErrorToHttp(error, path) ?? error;
-  }
-}
 
 /** Resolves the symlinks in a folder's path, even if the folder does not exist yet. */
 function realPathOf(folder: string): string {
@@ -144,15 +131,9 @@ export class CoursePaths implements CourseFolders {
       const absolute = await withHttpErrors(apiPath, copy);
       if (absolute !== null) return { apiPath, absolute, exists: true };
     }
-    if (isSameFolder) return { apiPath, ...courseEntry };
-    if (access === "read" && !learnerEntry.exists) return { apiPath, ...courseEntry, saveFolder: this.learner };
+    if (isSameFolder || (access === "read" && !learnerEntry.exists)) return { apiPath, ...courseEntry };
     if (access === "write") await withHttpErrors(apiPath, makeFolder(join(this.learner, topFolderOf(apiPath))));
-    return {
-      apiPath,
-      absolute: learnerEntry.absolute,
-      exists: learnerEntry.exists,
-      ...(courseEntry.exists ? { fallbackPath: courseEntry.absolute } : {}),
-    };
+    return { apiPath, absolute: learnerEntry.absolute, exists: learnerEntry.exists };
   }
 
   /** Resolves a path below the course's or the learner's folder, and checks access to the file that it leads to. */

@@ -19,20 +19,6 @@ export function queryField(request: FastifyRequest, name: string): string | unde
   return typeof lastValue === "string" ? lastValue : undefined;
 }
 
-/** A field of the query that must be one of `choices`. @throws HttpError 400 */
-export function queryChoice<Choice extends string>(
-  request: FastifyRequest,
-  name: string,
-  choices: readonly Choice[],
-): Choice | undefined {
-  const value = queryField(request, name);
-  if (value === undefined) return undefined;
-  const match = choices.find((candidate) => candidate === value);
-  if (match === undefined)
-    throw badRequest(`${name} is ${JSON.stringify(value)}; it must be one of ${choices.join(", ")}.`);
-  return match;
-}
-
 /** The body, which must be a JSON object or empty. @throws HttpError 400 */
 export function requestBody(request: FastifyRequest): JsonFields {
   if (request.body === undefined || request.body === null) return {};

@@ -24,7 +24,7 @@ import type {
 import type { ReleaseRecords } from "../course/earlier-chapter-versions";
 import type { ExerciseSaveResult } from "./answers";
 
-/** A notebook as Jupyter's contents service gives it. */
+/** A notebook's file, with its version. */
 export interface NotebookModel {
   /** The notebook in nbformat 4; null if the content was not requested. */
   readonly content: unknown;

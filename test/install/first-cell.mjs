@@ -24,9 +24,11 @@ const address = new Promise((resolve, reject) => {
 /** What a cell shows as its value. */
 async function valueOf(code, { origin, searchParams }) {
   // Installed by now.
-  const { KernelManager, ServerConnection } = await import("@jupyterlab/services");
+  const { KernelConnection, ServerConnection } = await import("@jupyterlab/services");
   const serverSettings = ServerConnection.makeSettings({ baseUrl: origin, token: searchParams.get("token") });
-  const kernel = await new KernelManager({ serverSettings }).startNew({ name: "tslab" });
+  const opening = { method: "POST", body: JSON.stringify({ path: "notebooks/first.ipynb" }) };
+  const response = await ServerConnection.makeRequest(`${origin}/api/kernels`, opening, serverSettings);
+  const kernel = new KernelConnection({ model: await response.json(), serverSettings });
   const cell = kernel.requestExecute({ code });
   let value;
   cell.onIOPub = ({ header, content }) => {

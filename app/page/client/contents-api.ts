@@ -1,5 +1,5 @@
 /**
- * Reads and saves notebooks through Jupyter's contents service. A save says which version it is based on; when the
+ * Reads and saves notebooks. A save says which version it is based on; when the
  * file is newer it is refused, and the caller gets the newer notebook to merge with.
  * `readersWork()` returns the backend that stores the reader's files.
  */

@@ -100,11 +100,10 @@ export const serverWork: ReadersWork = {
 
   courseText: (id) => requestJson(`course/chapters/${encodeURIComponent(id)}/text`),
   releaseRecords: (id) => requestJson(`course/chapters/${encodeURIComponent(id)}/records`),
-  loadNotebook: (path, withContent) =>
-    requestJson(`api/contents/${escapePath(path)}?type=notebook&content=${withContent ? 1 : 0}&hash=1`),
+  loadNotebook: (path, withContent) => requestJson(`api/contents/${escapePath(path)}?content=${withContent ? 1 : 0}`),
   deleteNotebook: (path) => requestJson(`api/contents/${escapePath(path)}`, "DELETE"),
   saveNotebook: (path, content, base) => {
-    const body = { type: "notebook", format: "json", content, ...(base === undefined ? {} : { distlab_base: base }) };
+    const body = { content, distlab_base: base };
     return nullOnStatus(409, requestJson<NotebookModel>(`api/contents/${escapePath(path)}`, "PUT", { body }));
   },
 };

@@ -6,7 +6,7 @@
  */
 import { KernelConnection } from "@jupyterlab/services/lib/kernel/default";
 import { getKernelModel, restartKernel } from "@jupyterlab/services/lib/kernel/restapi";
-import type { IShellFuture } from "@jupyterlab/services/lib/kernel/kernel";
+import type { IModel, IShellFuture } from "@jupyterlab/services/lib/kernel/kernel";
 import { createMessage } from "@jupyterlab/services/lib/kernel/messages";
 import type {
   ICommOpenMsg,
@@ -15,7 +15,6 @@ import type {
   IIOPubMessage,
 } from "@jupyterlab/services/lib/kernel/messages";
 import { ServerConnection } from "@jupyterlab/services/lib/serverconnection";
-import { startSession } from "@jupyterlab/services/lib/session/restapi";
 import { signal, type ReadonlySignal } from "@preact/signals";
 import { messageOf } from "../../../lib/base/text/error-message";
 import { warmUpTarget } from "../../kernel/protocol/comm-requests";
@@ -29,7 +28,8 @@ import type {
   RunOutcome,
   BroadcastMessage,
 } from "./kernel";
-import { serverSettings } from "./server-request";
+import { RequestError } from "./request-error";
+import { request, serverSettings } from "./server-request";
 import { randomId } from "./random-id";
 
 type ExecuteFuture = IShellFuture<IExecuteRequestMsg, IExecuteReplyMsg>;
@@ -78,14 +78,12 @@ export class SocketKernel implements ChapterKernel {
     if (this.#closed || (this.#connection !== null && !this.#connection.isDisposed)) return;
     if (this.#state.value.kind !== "unreachable") this.#state.value = { kind: "starting" };
     try {
-      const name = this.path.split("/").at(-1) ?? this.path;
-      const options = { path: this.path, name, type: "notebook", kernel: { name: this.kernelName } };
-      const session = await startSession(options, serverSettings);
-      if (session.kernel === null) throw new Error("the server did not start a kernel");
+      const body = { path: this.path, name: this.kernelName };
+      const model = (await request("api/kernels", { method: "POST", body })) as IModel;
       if (this.#closed) return;
-      this.#attach(new KernelConnection({ model: session.kernel, serverSettings, handleComms: false }));
+      this.#attach(new KernelConnection({ model, serverSettings, handleComms: false }));
     } catch (error) {
-      if (error instanceof ServerConnection.NetworkError) {
+      if (error instanceof RequestError && error.status === 0) {
         this.#state.value = { kind: "unreachable" };
         this.#scheduleWatchdog(null);
       } else {

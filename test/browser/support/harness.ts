@@ -109,10 +109,10 @@ export class TestServer implements CourseServer {
   /** Ends the kernels that have run something, so that the next test finds fresh ones: each start takes seconds. */
   async endKernels(): Promise<void> {
     if (!this.#runs) return;
-    const sessions = (await this.ask("api/sessions")) as readonly { id: string; kernel: { id: string } }[];
-    const leaving = sessions.map(async ({ id, kernel }) => {
-      const runs = (await this.ask(`course/kernels/${kernel.id}/executions`)) as readonly unknown[];
-      if (runs.length > 0) await this.ask(`api/sessions/${id}`, { method: "DELETE" });
+    const kernels = (await this.ask("api/kernels")) as readonly { id: string }[];
+    const leaving = kernels.map(async ({ id }) => {
+      const runs = (await this.ask(`course/kernels/${id}/executions`)) as readonly unknown[];
+      if (runs.length > 0) await this.ask(`api/kernels/${id}`, { method: "DELETE" });
     });
     await Promise.all(leaving);
   }

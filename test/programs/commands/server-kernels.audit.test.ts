@@ -1,26 +1,27 @@
 // Real kernels over the server, with Jupyter's own client library on the other side.
 import { KernelConnection } from "@jupyterlab/services";
-import type { Kernel, Session } from "@jupyterlab/services";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
+import type { Kernel } from "@jupyterlab/services";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { WebSocket } from "ws";
 import { createMessage } from "../../../app/kernel/protocol/messages";
 import type { Execution } from "../../../app/course/api-types";
 import type { CourseServer } from "../../../app/server/main";
 import { decodeFrame, encodeFrame, v1Protocol } from "../../../app/server/websocket-frames";
 import { isAlive } from "../../support/processes";
-import { connectClient, overhear, run, settingsFor, soon, until } from "../server/jupyter-client";
-import type { Client } from "../server/jupyter-client";
+import { openKernel, overhear, run, settingsFor, soon, until } from "../server/jupyter-client";
 import { ask, makeCourse, serve } from "../server/sample-course";
 import type { Course } from "../server/sample-course";
 
 let course: Course;
 let server: CourseServer;
-let client: Client;
-let session: Session.ISessionConnection;
 let kernel: Kernel.IKernelConnection;
 
-const open = (path: string, with_ = client): Promise<Session.ISessionConnection> =>
-  with_.sessions.startNew({ path, name: path, type: "notebook", kernel: { name: "tslab" } });
+const connections: Kernel.IKernelConnection[] = [];
+
+async function open(path: string): Promise<Kernel.IKernelConnection> {
+  connections.push(await openKernel(server, path));
+  return connections.at(-1)!;
+}
 
 const pidOf = async (one: Kernel.IKernelConnection): Promise<number> => {
   const { shown } = await run(one, "process.pid");
@@ -32,13 +33,11 @@ beforeAll(async () => {
   for (const method of ["warn", "debug", "error"] as const) vi.spyOn(console, method).mockImplementation(() => {});
   course = makeCourse();
   server = await serve(course);
-  client = await connectClient(server);
-  session = await open("notebooks/05-two-generals.ipynb");
-  kernel = session.kernel!;
+  kernel = await open("notebooks/05-two-generals.ipynb");
   await run(kernel, "0");
 });
 afterAll(async () => {
-  client.dispose();
+  for (const connection of connections) connection.dispose();
   await server.close();
   course.remove();
 });
@@ -66,24 +65,18 @@ describe("a cell", () => {
 });
 
 describe("two tabs on one chapter", () => {
-  let second: Client;
-  beforeEach(async () => {
-    second = await connectClient(server);
-  });
-  afterEach(() => second.dispose());
-
-  it("share the session and the kernel, and both see what either runs", async () => {
-    const other = await open("notebooks/05-two-generals.ipynb", second);
-    expect([other.id, other.kernel?.id]).toEqual([session.id, kernel.id]);
-    await run(other.kernel!, "const fromTheOther = 7");
-    const heard = overhear(other.kernel!);
+  it("share the kernel, and both see what either runs", async () => {
+    const other = await open("notebooks/05-two-generals.ipynb");
+    expect(other.id).toBe(kernel.id);
+    await run(other, "const fromTheOther = 7");
+    const heard = overhear(other);
     expect((await run(kernel, "console.log(fromTheOther)")).shown).toEqual(["stdout: 7\n"]);
     await until(() => heard.length > 0);
     expect(heard).toEqual(["stdout: 7\n"]);
   });
 
   it("both go on after one of them has restarted the kernel", async () => {
-    const other = (await open("notebooks/05-two-generals.ipynb", second)).kernel!;
+    const other = await open("notebooks/05-two-generals.ipynb");
     await run(other, "1");
     const statuses: string[] = [];
     other.statusChanged.connect((_sender, status) => void statuses.push(status));
@@ -104,8 +97,7 @@ describe("a reload", () => {
   const textOf = (message: unknown): string => (message as { content: { text?: string } }).content.text ?? "";
 
   it("loses nothing of a running cell: what was printed before, meanwhile and after", async () => {
-    const page = await connectClient(server);
-    const first = (await open("notebooks/02-eight-fallacies.ipynb", page)).kernel!;
+    const first = await open("notebooks/02-eight-fallacies.ipynb");
     const about = async (): Promise<{ model: Kernel.IModel; last: Execution | undefined; printed: string }> => {
       const model = (await ask(server, "GET", `/api/kernels/${first.id}`)).json as Kernel.IModel;
       const all = (await ask(server, "GET", `/course/kernels/${first.id}/executions`)).json as Execution[];
@@ -115,13 +107,12 @@ describe("a reload", () => {
     first.requestExecute({ code }, false, { cellId: "loop" });
     await until(() => heard.includes("stdout: before\n"));
     first.dispose();
-    page.dispose();
     while ((await about()).model.connections !== 0) await soon();
     course.write("go1", "");
     while ((await about()).printed !== "before\nmeanwhile\n") await soon();
     const { model } = await about();
     expect(model.execution_state).toBe("busy");
-    const after = new KernelConnection({ model, serverSettings: client.settings });
+    const after = new KernelConnection({ model, serverSettings: settingsFor(server) });
     const heardAfter = overhear(after);
     await until(() => after.status === "busy");
     expect(heardAfter).toEqual(["stdout: meanwhile\n"]);
@@ -138,7 +129,7 @@ describe("a reload", () => {
 
 describe("a kernel whose process is killed", () => {
   it("ends its cell with an error, is listed as dead, and runs again after a restart, under the same id", async () => {
-    const mortal = (await open("notebooks/mortal.ipynb")).kernel!;
+    const mortal = await open("notebooks/mortal.ipynb");
     const pid = await pidOf(mortal);
     const running = run(mortal, "await new Promise(() => {})");
     await until(() => mortal.status === "busy");
@@ -155,37 +146,29 @@ describe("a kernel whose process is killed", () => {
   });
 
   it("is started again when its chapter is opened again", async () => {
-    const mortal = (await open("notebooks/mortal.ipynb")).kernel!;
+    const mortal = await open("notebooks/mortal.ipynb");
     process.kill(await pidOf(mortal), "SIGKILL");
     await until(() => mortal.status === "dead");
-    const body = { path: "notebooks/mortal.ipynb", type: "notebook", name: "", kernel: { name: "tslab" } };
-    const reopened = (await ask(server, "POST", "/api/sessions", body)).json as Session.IModel;
-    expect(reopened.kernel).toMatchObject({ id: mortal.id, execution_state: "idle" });
-    await ask(server, "DELETE", `/api/sessions/${reopened.id}`);
+    const reopened = await ask(server, "POST", "/api/kernels", { path: "notebooks/mortal.ipynb" });
+    expect(reopened.json).toMatchObject({ id: mortal.id, execution_state: "idle" });
   });
 });
 
-describe("sessions and kernels", () => {
-  it("are made, listed and ended, and the process with them", async () => {
+describe("a notebook's kernel", () => {
+  it("ends with its process, and the notebook then gets a new one", async () => {
     const one = await open("notebooks/one.ipynb");
-    const pid = await pidOf(one.kernel!);
-    await client.sessions.refreshRunning();
-    expect([...client.sessions.running()].map(({ path }) => path)).toContain("notebooks/one.ipynb");
+    const pid = await pidOf(one);
     await one.shutdown();
     await until(() => !isAlive(pid));
-    await client.sessions.refreshRunning();
-    expect([...client.sessions.running()].map(({ path }) => path)).not.toContain("notebooks/one.ipynb");
+    expect((await open("notebooks/one.ipynb")).id).not.toBe(one.id);
   });
 
-  it("refuse what is not there, in Jupyter's words", async () => {
-    const python = { path: "notebooks/p.ipynb", type: "notebook", name: "", kernel: { name: "python3" } };
-    expect((await ask(server, "POST", "/api/sessions", python)).status).toBe(501);
-    expect((await ask(server, "POST", "/api/sessions", { type: "notebook" })).status).toBe(400);
-    const nobody = "00000000-0000-0000-0000-000000000000";
-    for (const route of [`/api/kernels/${nobody}`, `/api/sessions/${nobody}`]) {
-      expect((await ask(server, "GET", route)).status).toBe(404);
-    }
-    expect((await ask(server, "POST", `/api/kernels/${nobody}/interrupt`)).status).toBe(404);
+  it("is refused for another language, without a path, and under an unknown id", async () => {
+    const python = { path: "notebooks/p.ipynb", name: "python3" };
+    expect((await ask(server, "POST", "/api/kernels", python)).text).toContain("is not available here");
+    expect((await ask(server, "POST", "/api/kernels", {})).status).toBe(400);
+    expect((await ask(server, "GET", "/api/kernels/nobody")).status).toBe(404);
+    expect((await ask(server, "POST", "/api/kernels/nobody/interrupt")).status).toBe(404);
   });
 });
 

@@ -12,8 +12,8 @@ import { startServer } from "../../../app/server/main";
 import type { CourseServer } from "../../../app/server/main";
 import { defaultPort } from "../../../app/server/options";
 import { isAlive } from "../../support/processes";
-import { connectClient, run, soon, until } from "../server/jupyter-client";
-import { ask, makeCourse, serve } from "../server/sample-course";
+import { openKernel, run, soon, until } from "../server/jupyter-client";
+import { ask, chapter, makeCourse, serve } from "../server/sample-course";
 import type { Course } from "../server/sample-course";
 
 const repository = join(import.meta.dirname, "../../..");
@@ -67,9 +67,7 @@ async function busyServer(extra = ""): Promise<Started & { readonly pids: readon
   const facts = (): RegExpExecArray | null => /PORT (\d+) TOKEN (\w+)/.exec(started.output());
   await until(() => facts() !== null);
   const server = { port: Number(facts()?.[1]), token: facts()?.[2] ?? "" } as CourseServer;
-  const client = await connectClient(server);
-  const options = { path: "notebooks/busy.ipynb", name: "busy", type: "notebook", kernel: { name: "tslab" } };
-  const kernel = (await client.sessions.startNew(options)).kernel!;
+  const kernel = await openKernel(server, "notebooks/busy.ipynb");
   await run(kernel, 'const grandchild = require("child_process").spawn("sleep", ["600"]).pid');
   const { shown } = await run(kernel, "[process.pid, process.ppid, grandchild].join()");
   const pids = (/\d+,\d+,\d+/.exec(shown.join())?.[0] ?? "").split(",").map(Number);
@@ -77,7 +75,6 @@ async function busyServer(extra = ""): Promise<Started & { readonly pids: readon
   kernel.requestExecute({ code: "for (;;) {}" });
   await until(() => kernel.status === "busy");
   kernel.dispose();
-  client.dispose();
   return { ...started, pids };
 }
 
@@ -125,7 +122,7 @@ describe("close", () => {
   it("ends its kernels, frees the port, and can be called twice", async () => {
     const before = children();
     const server = await serve(course);
-    await Promise.all([1, 2].map(() => ask(server, "POST", "/api/kernels")));
+    await Promise.all(["a", "b"].map((path) => ask(server, "POST", "/api/kernels", { path })));
     const started = (): number[] => children().filter((pid) => !before.includes(pid));
     await until(() => started().length >= 2);
     const pids = started();
@@ -137,12 +134,12 @@ describe("close", () => {
 
   it("does not wait for open connections", async () => {
     const server = await serve(course);
-    const client = await connectClient(server);
-    await client.kernels.startNew();
+    const kernel = await openKernel(server, "notebooks/a.ipynb");
+    await kernel.info;
     const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
     await server.close();
     warn.mockRestore();
-    client.dispose();
+    kernel.dispose();
   });
 });
 
@@ -167,7 +164,7 @@ describe("a port that is in use", () => {
     const occupied = await occupy(defaultPort);
     const server = await startServer({ root: course.root, quiet: true, handleSignals: false });
     expect(server.port).toBeGreaterThan(defaultPort);
-    expect((await ask(server, "GET", "/api/status")).status).toBe(200);
+    expect((await ask(server, "GET", "/api/kernels")).status).toBe(200);
     await server.close();
     await new Promise((resolve) => (occupied === null ? resolve(null) : occupied.close(resolve)));
   });
@@ -209,8 +206,8 @@ describe("what cannot work is said in words", () => {
     const [, port, token = ""] = /PORT (\d+) (\w+)/.exec(output()) ?? [];
     const server = { port: Number(port), token } as CourseServer;
     expect(output()).toMatch(/What you do is not saved: the folder .* cannot be written \(EACCES\)/);
-    const note = { type: "file", format: "text", content: "x" };
-    const refused = await ask(server, "PUT", "/api/contents/notebooks/note.txt", note);
+    const note = { content: chapter };
+    const refused = await ask(server, "PUT", "/api/contents/notebooks/note.ipynb", note);
     expect([refused.status, refused.text]).toEqual([403, expect.stringContaining("not writable for you")]);
     const ran = await ask(server, "PATCH", "/course/progress/05-two-generals", { ran: ["first-run"] });
     expect(ran.json).toMatchObject({ ran: ["first-run"] });

@@ -1,36 +1,35 @@
-// Files over Jupyter's contract, with Jupyter's own client library on the other side; and no save that loses anything.
-import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
-import { Contents, Drive, ServerConnection } from "@jupyterlab/services";
+// The routes for notebooks: no save loses anything.
+import { execFileSync } from "node:child_process";
+import { chmodSync, existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { formatNotebook, parseNotebook } from "../../../app/notebook/nbformat";
 import { digest, withPathLock, removeTemporaryFiles, writeAtomically } from "../../../app/work/disk/files";
-import type { ContentsConflict } from "../../../app/course/api-types";
+import type { NotebookModel } from "../../../app/work/work-api";
 import type { CourseServer } from "../../../app/server/main";
+import { needs } from "../../support/needs";
 import { ask, chapter, makeCourse, serve } from "./sample-course";
 import type { Course } from "./sample-course";
 
 const path = "notebooks/05-two-generals.ipynb";
 let course: Course;
 let server: CourseServer;
-let drive: Drive;
 
 beforeEach(async () => {
   course = makeCourse();
   server = await serve(course);
-  const baseUrl = `http://127.0.0.1:${server.port}/`;
-  drive = new Drive({ serverSettings: ServerConnection.makeSettings({ baseUrl, token: server.token }) });
 });
 afterEach(async () => {
-  drive.dispose();
   await server.close();
   course.remove();
 });
 
 const onDisk = (name = path): string => readFileSync(course.path(name), "utf8");
-const get = (name = path): Promise<Contents.IModel> => drive.get(name, { content: true });
+const read = (name: string): ReturnType<typeof ask> => ask(server, "GET", `/api/contents/${name}`);
+const get = async (): Promise<NotebookModel> => (await read(path)).json as NotebookModel;
+const remove = (): ReturnType<typeof ask> => ask(server, "DELETE", `/api/contents/${path}`);
 const edited = { ...chapter, cells: [...chapter.cells, { ...chapter.cells[1]!, id: "added", source: "2 + 2\n" }] };
 const save = (base: unknown, content: unknown = edited): ReturnType<typeof ask> =>
-  ask(server, "PUT", `/api/contents/${path}`, { type: "notebook", format: "json", content, distlab_base: base });
+  ask(server, "PUT", `/api/contents/${path}`, { content, distlab_base: base });
 
 /** Lists in lists. */
 function nested(depth: number): object {
@@ -40,106 +39,51 @@ function nested(depth: number): object {
 }
 
 describe("reading", () => {
-  it("gives a notebook with its texts joined, its version and its dates", async () => {
-    const model = await get();
-    expect(model).toMatchObject({
-      name: "05-two-generals.ipynb",
-      path,
-      type: "notebook",
-      format: "json",
-      writable: true,
-    });
-    expect(model.content.cells[0].source).toBe("# Two *generals*\n\nBob has €100.");
-    expect(model).toMatchObject({ hash: digest(onDisk()), hash_algorithm: "sha256", mimetype: null });
-  });
-
-  it("gives no content when none is asked for", async () => {
-    const model = await drive.get(path, { content: false });
-    expect([model.content, model.format]).toEqual([null, null]);
+  it("gives a notebook with its texts joined, its hash and its date", async () => {
+    const last_modified = statSync(course.path(path)).mtime.toISOString();
+    expect(await get()).toEqual({ content: chapter, hash: digest(onDisk()), last_modified });
   });
 
   it("gives a version without content when that is asked for", async () => {
-    const { json } = await ask(server, "GET", `/api/contents/${path}?content=0&hash=1`);
-    expect(json).toMatchObject({ content: null, hash: digest(onDisk()) });
+    expect((await read(`${path}?content=0`)).json).toMatchObject({ content: null, hash: digest(onDisk()) });
   });
 
-  it("gives text as text, bytes as base64, and either as what was asked for", async () => {
-    course.write("notebooks/note.txt", "héllo");
-    writeFileSync(course.path("notebooks/dot.png"), Buffer.from([0x89, 0x50, 0xff]));
-    expect(await drive.get("notebooks/note.txt", { content: true })).toMatchObject({
-      content: "héllo",
-      format: "text",
-    });
-    expect(await drive.get("notebooks/note.txt", { content: true, format: "base64" })).toMatchObject({
-      content: "aMOpbGxv",
-    });
-    expect(await drive.get("notebooks/dot.png", { content: true })).toMatchObject({
-      content: "iVD/",
-      format: "base64",
-      mimetype: "image/png",
-    });
-    await expect(drive.get("notebooks/dot.png", { content: true, format: "text" })).rejects.toThrow(/not UTF-8/);
+  it.each([
+    ["notebooks/torn.ipynb", '{"cells": [', /torn.ipynb" cannot be read. This is not a notebook/],
+    ["notebooks/old.ipynb", '{"nbformat": 3, "worksheets": []}', /nbformat is 3/],
+    ["notebooks/note.txt", "{}", /not the relative path of an .ipynb file/],
+    ["notebooks/none.ipynb", null, /There is no "notebooks\/none.ipynb"/],
+  ])("says what is wrong with %s", async (name, text, message) => {
+    if (text !== null) course.write(name, text);
+    expect((await read(name)).json).toMatchObject({ message: expect.stringMatching(message) });
   });
 
-  it("says what is wrong with a notebook that is none", async () => {
-    course.write("notebooks/torn.ipynb", '{"cells": [');
-    await expect(get("notebooks/torn.ipynb")).rejects.toThrow(/torn.ipynb" cannot be read. This is not a notebook/);
-    course.write("notebooks/old.ipynb", '{"nbformat": 3, "worksheets": []}');
-    await expect(get("notebooks/old.ipynb")).rejects.toThrow(/nbformat is 3/);
-  });
-
-  it("says what is not there", async () => {
-    await expect(get("notebooks/none.ipynb")).rejects.toThrow(/There is no "notebooks\/none.ipynb"/);
-  });
-
-  it("does not wait for ever at a file that is a pipe", async () => {
-    const { spawnSync } = await import("node:child_process");
-    expect(spawnSync("mkfifo", [course.path("notebooks/pipe.txt")]).status).toBe(0);
-    expect((await ask(server, "GET", "/api/contents/notebooks/pipe.txt")).status).toBe(404);
-    expect((await ask(server, "GET", "/files/notebooks/pipe.txt")).status).toBe(404);
+  it("does not wait for ever at a file that is a pipe", needs("mkfifo", process.platform !== "win32"), async () => {
+    execFileSync("mkfifo", [course.path("notebooks/pipe.ipynb")]);
+    expect((await read("notebooks/pipe.ipynb")).status).toBe(404);
+    expect((await ask(server, "GET", "/files/notebooks/pipe.ipynb")).status).toBe(404);
   });
 });
 
 describe("saving", () => {
   it("writes what Jupyter's format says, and reading it back gives the same", async () => {
-    const saved = await drive.save(path, { type: "notebook", format: "json", content: edited });
-    expect(saved).toMatchObject({ path, content: null, hash: digest(onDisk()) });
+    expect((await save(undefined)).json).toMatchObject({ content: null, hash: digest(formatNotebook(edited)) });
     expect(onDisk()).toBe(formatNotebook(edited));
     expect((await get()).content).toEqual(edited);
   });
 
   it("of an unchanged notebook changes no byte", async () => {
     const before = onDisk();
-    await drive.save(path, { type: "notebook", format: "json", content: (await get()).content });
+    expect((await save(undefined, (await get()).content)).status).toBe(200);
     expect(onDisk()).toBe(before);
   });
 
-  it("answers 201 with the place of a new file, 200 for an old one", async () => {
-    const body = { type: "file", format: "text", content: "x" };
-    const first = await ask(server, "PUT", "/api/contents/notebooks/new%20note.txt", body);
-    expect([first.status, first.headers.get("location")]).toEqual([201, "/api/contents/notebooks/new%20note.txt"]);
-    expect((await ask(server, "PUT", "/api/contents/notebooks/new%20note.txt", body)).status).toBe(200);
-  });
-
-  it("takes bytes as base64", async () => {
-    await drive.save("notebooks/dot.png", { type: "file", format: "base64", content: "iVD/" });
-    expect(readFileSync(course.path("notebooks/dot.png"))).toEqual(Buffer.from([0x89, 0x50, 0xff]));
-  });
-
   it.each([
-    [{ type: "notebook", format: "json", content: { cells: [] } }, /nbformat is null/],
-    [{ type: "notebook", format: "json", content: { ...chapter, cells: [{}] } }, /cell 1 has an unknown cell_type/],
-    [
-      { type: "notebook", format: "json", content: { ...chapter, cells: [chapter.cells[0], chapter.cells[0]] } },
-      /cell 2 has the id "title"/,
-    ],
-    [{ type: "file", format: "base64", content: "%%%" }, /not base64/],
-    [{ type: "file", format: "utf-16", content: "x" }, /format must be "text" or "base64"/],
-    [{ type: "file", format: "text" }, /content must be a string/],
-    [{ type: "file", format: "text", content: '{"cells": [' }, /This is not a notebook: Unexpected end/],
-    [{ type: "file", format: "base64", content: "e30=" }, /This is not a notebook: its nbformat is null/],
-    [{ type: "pipe" }, /type must be/],
-    [{}, /type must be/],
+    [{ content: { cells: [] } }, /nbformat is null/],
+    [{ content: { ...chapter, cells: [{}] } }, /cell 1 has an unknown cell_type/],
+    [{ content: { ...chapter, cells: [chapter.cells[0], chapter.cells[0]] } }, /cell 2 has the id "title"/],
+    [{ content: chapter, distlab_base: 1 }, /must be a hash or null/],
+    [{}, /not a notebook/],
     [[], /body must be a JSON object/],
   ])("refuses %j and keeps the old file", async (body, message) => {
     const before = onDisk();
@@ -150,16 +94,9 @@ describe("saving", () => {
   });
 
   it("refuses what is nested too deep to be read again, however it is sent", async () => {
-    const sent = [
-      { type: "notebook", format: "json", content: { ...chapter, metadata: nested(3000) } },
-      { type: "file", format: "text", content: JSON.stringify({ ...chapter, metadata: nested(3000) }) },
-    ];
-    for (const body of sent) {
-      const { status, json } = await ask(server, "PUT", `/api/contents/${path}`, body);
-      expect([status, json]).toEqual([400, expect.objectContaining({ message: expect.stringMatching(/500 deep/) })]);
-    }
+    expect((await save(undefined, { ...chapter, metadata: nested(3000) })).text).toContain("500 deep");
     const deep = `${"[".repeat(10_000)}${"]".repeat(10_000)}`;
-    const text = JSON.stringify({ type: "notebook", format: "json", content: chapter });
+    const text = JSON.stringify({ content: chapter });
     const url = `http://127.0.0.1:${server.port}/api/contents/${path}`;
     const headers = { Authorization: `token ${server.token}` };
     const body = text.replace('"cells":[', `"x":${deep},"cells":[`);
@@ -183,12 +120,12 @@ describe("two writers", () => {
     expect((await save(hash)).status).toBe(200);
     const second = await save(hash, { ...chapter, cells: [] });
     expect(second.status).toBe(409);
-    expect(second.json).toMatchObject({ reason: "conflict", current: { hash: digest(onDisk()) } });
+    expect(second.json).toMatchObject({ reason: "conflict" });
     expect(parseNotebook(onDisk())).toEqual(edited);
   });
 
   it("each save's answer is the next save's base", async () => {
-    const first = (await save((await get()).hash)).json as Contents.IModel;
+    const first = (await save((await get()).hash)).json as NotebookModel;
     expect((await save(first.hash, chapter)).status).toBe(200);
   });
 
@@ -201,11 +138,10 @@ describe("two writers", () => {
 
   it("a file that was deleted meanwhile is not quietly made again, unless that is asked for", async () => {
     const { hash } = await get();
-    await drive.delete(path);
-    const answer = await save(hash);
-    expect([answer.status, (answer.json as ContentsConflict).current]).toEqual([409, null]);
+    await remove();
+    expect((await save(hash)).status).toBe(409);
     expect(existsSync(course.path(path))).toBe(false);
-    expect((await save(null)).status).toBe(201);
+    expect((await save(null)).status).toBe(200);
     expect((await save(null)).status).toBe(409);
   });
 
@@ -218,11 +154,6 @@ describe("two writers", () => {
     expect(answers.filter(({ status }) => status === 409)).toHaveLength(19);
     const winner = answers.findIndex(({ status }) => status === 200);
     expect(parseNotebook(onDisk()).metadata).toEqual({ n: winner });
-  });
-
-  it("a client that knows nothing of versions saves as with Jupyter", async () => {
-    await save((await get()).hash);
-    expect((await save(undefined, chapter)).status).toBe(200);
   });
 });
 
@@ -278,13 +209,11 @@ describe("an atomic write", () => {
 });
 
 describe("deleting", () => {
-  it("a deleted file is put aside, and a folder stays", async () => {
+  it("a deleted file is put aside", async () => {
     const before = onDisk();
-    await drive.delete(path);
+    await remove();
     const kept = readdirSync(course.path(".distlab/kept/notebooks"));
     expect(kept).toHaveLength(1);
     expect(onDisk(`.distlab/kept/notebooks/${kept[0]}`)).toBe(before);
-    mkdirSync(course.path("notebooks/full"));
-    await expect(drive.delete("notebooks/full")).rejects.toThrow(/is a folder/);
   });
 });

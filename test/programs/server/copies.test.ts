@@ -176,8 +176,7 @@ describe("with a learner's folder of its own", () => {
     const route = "/course/exercises/05-two-generals/find-disagreement";
     const { version } = (await ask(server, "GET", route)).json as { version: string };
     expect((await ask(server, "PUT", route, { content: "// mine\n", base: version })).status).toBe(200);
-    const note = { type: "file", format: "text", content: "x" };
-    expect((await ask(server, "PUT", "/api/contents/notebooks/note.txt", note)).status).toBe(201);
+    expect((await ask(server, "PUT", "/api/contents/notebooks/note.ipynb", { content: chapter })).status).toBe(200);
     await ask(server, "PATCH", "/course/progress/05-two-generals", { ran: ["one"] });
     expect(sources(await get())).toEqual(["mine"]);
     expect([onDisk(), onDisk("exercises/05-two-generals/find-disagreement.ts")]).toEqual(before);
@@ -186,11 +185,8 @@ describe("with a learner's folder of its own", () => {
     expect(existsSync(course.path(".distlab/progress.json"))).toBe(false);
   });
 
-  it("a folder shows the files of both, and what only the course has can be opened", async () => {
-    await ask(server, "PUT", "/api/contents/notebooks/note.txt", { type: "file", format: "text", content: "x" });
-    const { content } = (await ask(server, "GET", "/api/contents/notebooks")).json as { content: { name: string }[] };
-    expect(content.map((entry) => entry.name)).toEqual(["02-eight-fallacies.ipynb", name, "note.txt"]);
-    expect((await ask(server, "GET", "/api/contents/docs/instructor.md")).status).toBe(200);
+  it("what only the course has can be opened", async () => {
+    expect((await ask(server, "GET", "/files/docs/instructor.md")).status).toBe(200);
   });
 });
 

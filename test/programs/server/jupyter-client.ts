@@ -1,7 +1,8 @@
 // Jupyter's own client library as the other side of the server's tests, and what it hears in short.
-import { KernelManager, ServerConnection, SessionManager } from "@jupyterlab/services";
+import { KernelConnection, ServerConnection } from "@jupyterlab/services";
 import type { Kernel, KernelMessage } from "@jupyterlab/services";
 import type { CourseServer } from "../../../app/server/main";
+import { ask } from "./sample-course";
 
 export function settingsFor(server: CourseServer): ServerConnection.ISettings {
   return ServerConnection.makeSettings({ baseUrl: `http://127.0.0.1:${server.port}/`, token: server.token });
@@ -43,23 +44,10 @@ export function overhear(kernel: Kernel.IKernelConnection): string[] {
   return shown;
 }
 
-export interface Client {
-  readonly settings: ServerConnection.ISettings;
-  readonly kernels: KernelManager;
-  readonly sessions: SessionManager;
-  dispose(): void;
-}
-
-export async function connectClient(server: CourseServer): Promise<Client> {
-  const settings = settingsFor(server);
-  const kernels = new KernelManager({ serverSettings: settings });
-  const sessions = new SessionManager({ serverSettings: settings, kernelManager: kernels });
-  await sessions.ready;
-  const dispose = (): void => {
-    sessions.dispose();
-    kernels.dispose();
-  };
-  return { settings, kernels, sessions, dispose };
+/** Connects to a notebook's kernel, as a page does. */
+export async function openKernel(server: CourseServer, path: string): Promise<Kernel.IKernelConnection> {
+  const model = (await ask(server, "POST", "/api/kernels", { path })).json as Kernel.IModel;
+  return new KernelConnection({ model, serverSettings: settingsFor(server) });
 }
 
 export const soon = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 10));

@@ -1,5 +1,4 @@
 // A large notebook does not block the server.
-import type { Contents } from "@jupyterlab/services";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { CourseServer } from "../../../app/server/main";
 import { ask, chapter, makeCourse, serve } from "./sample-course";
@@ -30,7 +29,7 @@ function large(megabytes: number): typeof chapter {
 describe("a large notebook", () => {
   it("is saved and read like any other, but not by the thread that answers everybody", async () => {
     const content = large(20);
-    const body = JSON.stringify({ type: "notebook", format: "json", content });
+    const body = JSON.stringify({ content });
     const url = `http://127.0.0.1:${server.port}/api/contents/notebooks/large.ipynb`;
     const headers = { Authorization: `token ${server.token}` };
     // The server is in this process.
@@ -39,17 +38,15 @@ describe("a large notebook", () => {
     const got = await (await fetch(url, { headers })).text();
     const lengths = [...read.mock.calls.map(([text]) => text), ...written.mock.results.map(({ value }) => value)];
     vi.restoreAllMocks();
-    expect(saved.status).toBe(201);
-    const model = JSON.parse(got) as Contents.IModel;
-    expect(model).toMatchObject({ name: "large.ipynb", type: "notebook", format: "json" });
-    expect(model.content).toEqual(content);
+    expect(saved.status).toBe(200);
+    expect(JSON.parse(got).content).toEqual(content);
     expect(lengths.length).toBeGreaterThan(0);
     expect(Math.max(...lengths.map((text) => String(text).length))).toBeLessThan(100_000);
   });
 
   it("that is none is refused with the reason", async () => {
     const content = { ...large(3), nbformat: 3 };
-    const answer = await ask(server, "PUT", `/api/contents/${path}`, { type: "notebook", format: "json", content });
+    const answer = await ask(server, "PUT", `/api/contents/${path}`, { content });
     expect([answer.status, messageOf(answer)]).toEqual([400, expect.stringMatching(/nbformat is 3/)]);
     course.write("notebooks/torn.ipynb", " ".repeat(3e6));
     const read = await ask(server, "GET", "/api/contents/notebooks/torn.ipynb");

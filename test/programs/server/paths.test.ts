@@ -158,12 +158,3 @@ describe.each(encodings)("over HTTP, %s", (_name, encode) => {
     expect(await rawRequest("PUT", `/api/contents/${encode(path)}`)).toMatch(/^HTTP\/1.1 (400|403|404)/);
   });
 });
-
-it("the list of a folder leaves out what may not be read", async () => {
-  const names = async (path: string): Promise<string[]> => {
-    const { json } = await ask(server, "GET", `/api/contents/${path}`);
-    return (json as { content: { name: string }[] }).content.map((entry) => entry.name);
-  };
-  expect(await names("")).toEqual(["README.md", "docs", "exercises", "notebooks"]);
-  expect(await names("notebooks")).toContain("05-two-generals.ipynb");
-});

@@ -128,13 +128,11 @@ afterAll(async () => {
 });
 
 const routes: readonly [string, string][] = [
-  ["GET", "/api/status"],
   ["GET", "/api/contents/notebooks/05-two-generals.ipynb"],
   ["PUT", "/api/contents/notebooks/05-two-generals.ipynb"],
   ["DELETE", "/api/contents/notebooks/05-two-generals.ipynb"],
   ["GET", "/api/kernels"],
   ["POST", "/api/kernels"],
-  ["POST", "/api/sessions"],
   ["GET", "/api/does-not-exist"],
   ["GET", "/files/notebooks/05-two-generals.ipynb"],
   ["GET", "/course"],
@@ -200,7 +198,7 @@ function socketStatus(path: string, headers: Record<string, string>): Promise<nu
 describe("a WebSocket", () => {
   let path: string;
   beforeAll(async () => {
-    const { id } = (await ask(server, "POST", "/api/kernels")).json as { id: string };
+    const { id } = (await ask(server, "POST", "/api/kernels", { path: "notebooks/a.ipynb" })).json as { id: string };
     path = `/api/kernels/${id}/channels`;
   });
 
@@ -253,7 +251,7 @@ describe("the page", () => {
   });
 
   it("and all else carry the headers that keep browsers from guessing", async () => {
-    for (const path of ["/", "/api/status", "/files/README.md", "/nothing"]) {
+    for (const path of ["/", "/api/kernels", "/files/README.md", "/nothing"]) {
       const { headers } = await ask(server, "GET", path);
       expect(headers.get("x-content-type-options")).toBe("nosniff");
       expect(headers.get("referrer-policy")).toBe("no-referrer");

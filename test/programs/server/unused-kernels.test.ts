@@ -26,7 +26,7 @@ describe("kernels that nobody uses", () => {
     const { kernels, processes } = scene();
     const ids: string[] = [];
     for (let count = 0; count < 5; count += 1) {
-      const { id } = kernels.start();
+      const { id } = await kernels.open(`${count}.ipynb`);
       ids.push(id);
       await settle();
       kernels.connect(id, `page ${count}`, outlet).leave();
@@ -41,7 +41,7 @@ describe("kernels that nobody uses", () => {
   it("are left alone while they run something or a page is there", async () => {
     const { kernels, processes } = scene();
     for (let count = 0; count < 6; count += 1) {
-      const { id } = kernels.start();
+      const { id } = await kernels.open(`${count}.ipynb`);
       await settle();
       const page = kernels.connect(id, `page ${count}`, outlet);
       if (count < 3) processes[count]!.say("iopub", "status", { execution_state: "busy" });
@@ -55,7 +55,7 @@ describe("kernels that nobody uses", () => {
 
 it("a kernel whose process cannot be started is dead", async () => {
   const kernels = new Kernels(() => Promise.reject(new Error("the kernel is not built")));
-  expect(kernels.start().isDead).toBe(false);
+  expect((await kernels.open("a.ipynb")).isDead).toBe(false);
   await settle();
   expect(kernels.list()[0]?.execution_state).toBe("dead");
   await kernels.close();

@@ -28,8 +28,14 @@ function initialExerciseState(id: string, exercise: SiteExercise): ChapterHydrat
   if (stub === null) return [];
   const file = { id, path: `exercises/${id}.ts`, content: stub, version: fingerprintOf(stub), pristine: true, task };
   const state = { id, kind, ...standingOf(exercise, emptyRecord, file), ...(choices && { choices }) };
+  const hasSolution = (exercise.stageSolutions?.[0] ?? exercise.solution) !== null;
   // `keptCount` counts the answer's backups.
-  return [{ file: { ...file, keptCount: 0 }, state: { ...state, solutionShown: false } }];
+  return [
+    {
+      file: { ...file, keptCount: 0 },
+      state: { ...state, solutionShown: false, ...(!hasSolution && { hasSolution }) },
+    },
+  ];
 }
 
 /** Preload links for the files that a chapter's first run needs, so that they load in parallel. */

@@ -29,6 +29,7 @@ const stopWords = new Set(
 const synonyms = new Map([
   ["server", "node"],
   ["machin", "node"],
+  ["postgr", "postgresql"],
 ]);
 
 /** Query expansions: terms that readers type, with the words that the chapters use. */

@@ -55,7 +55,9 @@ const titleByErrorName: Readonly<Record<string, string>> = { "": "Error", TypeSc
 export function ErrorOutput({ error, executionCount, onGoToError }: Properties): JSX.Element {
   const compilerErrors = compilerMarks(error.message);
   const stackTrace = error.traceback.join("\n").trim();
-  const hasStackTrace = stackTrace !== "" && stripAnsi(stackTrace) !== stripAnsi(error.message).trim();
+  const message = stripAnsi(error.message).trim();
+  // The trace of an interrupt, for example, only repeats the name and the message.
+  const hasStackTrace = !["", message, `${error.name}: ${message}`].includes(stripAnsi(stackTrace));
   return (
     <div class="error-output">
       <p class="error-name">{titleByErrorName[error.name] ?? error.name}</p>

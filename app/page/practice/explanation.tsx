@@ -25,15 +25,15 @@ export function Explanation({ problem, answer, marking: { right, errors } }: Pro
     () => new Map(choices.map((choice) => [choice, kind.explain(given, choice)])),
     [problem],
   );
-  // `offered` lists the choices that get a tab. `errors` has the missed choices first and the wrong ticks last, so take
-  // some from both ends. If the answer is right or empty, offer one choice that holds and one that does not,
-  // each preferably one that a misconception in `kind.mistakes` gets wrong, since an obvious choice teaches nothing.
+  // `offered` lists the choices that get a tab: each of the `errors`. If the answer is right or empty, offer one choice
+  // that holds and one that does not, each preferably one that a misconception in `kind.mistakes` gets wrong, since an
+  // obvious choice teaches nothing.
   const isMisjudged = (choice: string): boolean =>
     Object.values(kind.mistakes).some((mistake) => mistake.holds(given, choice) !== right.includes(choice));
   const others = choices.filter((choice) => !right.includes(choice) && choice !== noneOfThese);
   const offered =
     answer.length > 0 && errors.length > 0
-      ? [...errors.slice(0, 2), errors.at(-1)!]
+      ? errors
       : [right, others].flatMap((group) => group.find(isMisjudged) ?? group.slice(0, 1));
   const [current, setCurrent] = useState(offered[0]!);
   const [isPlaying, setPlaying] = useState(false);

@@ -46,6 +46,11 @@ test("words in any order, also with hyphens, in either spelling, and from the mi
   expect(names("copies")).toEqual(["How many must answer"]);
 });
 
+test("“postgres” finds PostgreSQL", () => {
+  const entries = [entry("text", "Real systems", "DBOS uses Postgres."), entry("section", "PostgreSQL")];
+  expect(search(entries, "postgres").entries.map(({ name }) => name)).toEqual(["PostgreSQL", "Real systems"]);
+});
+
 test("a typo is forgiven, and nothing is found for nonsense", () => {
   expect(names("qourum")[0]).toBe("quorum");
   expect(formatSearchNote(search(all, "qourum"))).toBe("Showing results for “quorum”.");

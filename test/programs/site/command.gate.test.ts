@@ -128,6 +128,8 @@ test("a site has every chapter's page, preview and exercises, and loses its solu
   const later = siteIn(folder);
   expect([later.filesWith("theWholeAnswer"), later.filesWith(JSON.stringify(solution))]).toEqual([[], []]);
   expect(later.json("solutions.json")).toEqual({});
+  const { exercises } = JSON.parse(later.page(second).querySelector("#known")!.textContent!);
+  expect(exercises).toMatchObject([{ state: { hasSolution: false } }]);
   expect(later.json("course.json").map.chapters).toMatchObject([{ id: second, prerequisites: [] }]);
   expect(later.previewOf(second)[3]).toBe("preview.png");
   const earlierFiles = [files["notebooks/famous-failures.ipynb"]!, `${first}.html`, "failure-lock.png"];

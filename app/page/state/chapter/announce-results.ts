@@ -37,6 +37,7 @@ export async function announceRun(chapter: ChapterCells, id: string, run: Finish
     return announce(`${name} ran in ${formatRunDuration(run.milliseconds)}${result === null ? "." : `: ${result}`}`);
   }
   const error = outputs.find((output) => output.kind === "error");
-  const failure = error === undefined ? "was stopped" : `failed: ${error.name}: ${error.message}`;
+  const failure =
+    error === undefined || run.outcome === "aborted" ? "was stopped" : `failed: ${error.name}: ${error.message}`;
   announce(`${name} ${run.outcome === "lost" ? "crashed" : failure}.`, "assertive");
 }

@@ -44,6 +44,8 @@ export interface PresentationState {
 export type PresentationMessage =
   /** The presenting tab reports its current state. */
   | { readonly kind: "shown"; readonly shown: PresentationState }
+  /** The tab whose id is `wall` has ended its presentation. */
+  | { readonly kind: "ended"; readonly wall: string }
   /** A newly opened notes window requests the presenting tab's state. Other notes windows then close. */
   | { readonly kind: "notes" }
   /** A key that was pressed in the notes window: 1 for forwards, -1 for backwards. */

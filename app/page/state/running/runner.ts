@@ -219,10 +219,13 @@ export class Runner {
     // A run that ends without any output takes the old outputs away; one that never began leaves them.
     if (execution.state.clearBeforeNext) execution.state = noOutputs;
     if (outcome !== "aborted") this.#showOutputs(id, execution, executionCount);
-    const done = { kind: "done", outcome, milliseconds: performance.now() - since } as const;
-    const currentStatus = this.#statuses.peek().get(id);
-    if (!isRedraw || currentStatus?.kind !== "done" || currentStatus.outcome !== outcome) this.#setStatus(id, done);
     const wasInterrupted = execution.abortController.signal.aborted;
+    // The kernel reports an interrupt as an error, but the reader's code has not failed.
+    const shownOutcome = wasInterrupted && outcome === "error" ? "aborted" : outcome;
+    const done = { kind: "done", outcome: shownOutcome, milliseconds: performance.now() - since } as const;
+    const currentStatus = this.#statuses.peek().get(id);
+    if (!isRedraw || currentStatus?.kind !== "done" || currentStatus.outcome !== shownOutcome)
+      this.#setStatus(id, done);
     await Promise.all([
       this.#recordEnd(id, outcome),
       this.onEnd({ id, run: done, isRedraw, skippedIds, wasInterrupted }),

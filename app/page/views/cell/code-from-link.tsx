@@ -50,6 +50,7 @@ export function useLinkedCode(chapter: OpenChapter): readonly [LinkedCode | null
 const formatRunStatus = (code: LinkedCode): string | null => {
   const run = code.runner.runs.value.get(code.id);
   if (run?.kind !== "done") return null;
+  if (run.outcome === "aborted") return "stopped";
   return `${run.outcome === "ok" ? "ran in" : "failed after"} ${formatRunDuration(run.milliseconds)}`;
 };
 

@@ -24,6 +24,7 @@ function usePresentingTab(): readonly [PresentationState | null, (part: LessonPa
   useEffect(() => {
     const newChannel = openPresentationChannel((message) => {
       if (message.kind === "shown") setPresentation(message.shown);
+      if (message.kind === "ended") setPresentation((shown) => (shown?.wall === message.wall ? null : shown));
       // A newer notes window replaces this one, and continues its clock.
       if (message.kind === "notes") close();
     });

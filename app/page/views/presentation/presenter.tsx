@@ -13,7 +13,7 @@ import { lazyComponent } from "../common/lazy-component";
 import { Clicker } from "./clicker";
 import { blurClickedButton } from "./keys";
 import { ResetControls } from "./reset-controls";
-import { useNotesChannel } from "./use-notes-channel";
+import { tellNotesOfEnd, useNotesChannel } from "./use-notes-channel";
 import { usePresentationKeys } from "./use-presentation-keys";
 
 const ClassroomTools = lazyComponent(async () => (await import("./classroom-tools")).ClassroomTools);
@@ -22,7 +22,14 @@ const ClassroomTools = lazyComponent(async () => (await import("./classroom-tool
 function endPresentation(): void {
   const cell = currentReadingPosition()?.cell;
   setPresenting(false);
+  tellNotesOfEnd();
   if (cell !== undefined) route.value = { ...route.peek(), section: null, cell, text: null, isStep: false };
+}
+
+/** Takes the focus from the button, even after a key press, so that Space moves the presentation. */
+function openNotes({ currentTarget }: MouseEvent): void {
+  (currentTarget as HTMLElement).blur();
+  open(notesAddress, "distlab-notes", "width=600,height=800");
 }
 
 /** Follows a link that names no step: one to a subsection, or to a place in an earlier release. */
@@ -107,7 +114,7 @@ export function Presenter({ chapter }: { chapter: OpenChapter }): JSX.Element {
       <span class="grow" />
       <ResetControls chapter={chapter} />
       {steps[stepIndex] && <ClassroomTools chapter={chapter.id} title={steps[0]!.title} step={steps[stepIndex]} />}
-      <button type="button" class="small" onClick={() => open(notesAddress, "distlab-notes", "width=600,height=800")}>
+      <button type="button" class="small" onClick={openNotes}>
         Notes and clock
       </button>
       <button type="button" class="small" onClick={endPresentation}>

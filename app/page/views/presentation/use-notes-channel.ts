@@ -4,6 +4,7 @@ import { questionOf, predictionSolutionOf } from "../../../notebook/prediction";
 import type { PresentationStep } from "../../model/presentation-steps";
 import type { OpenChapter } from "../../state/chapter/chapter";
 import {
+  presenting,
   presentationAddress,
   openPresentationChannel,
   type PresentationState,
@@ -55,6 +56,12 @@ function presentationStateOf(
   };
 }
 
+export function tellNotesOfEnd(): void {
+  const channel = openPresentationChannel(() => {});
+  channel.send({ kind: "ended", wall: tabId });
+  channel.close();
+}
+
 /**
  * Sends this tab's state to the notes window while the tab is visible, and follows that window's navigation. A "notes"
  * message requests the state, "shown" carries it, and "advance" and "go" move the tab whose id is `wall`.
@@ -68,7 +75,9 @@ export function useNotesChannel(
   // `useEffect` would run a frame later, and a key within that frame would advance from the previous step.
   useLayoutEffect(() => {
     const sendState = (): void => {
-      if (!document.hidden) channel.send({ kind: "shown", shown: presentationStateOf(chapter, steps, stepIndex) });
+      // The scrolling at the end of a presentation can come before this effect is cleaned up.
+      if (!document.hidden && presenting.peek())
+        channel.send({ kind: "shown", shown: presentationStateOf(chapter, steps, stepIndex) });
     };
     const channel = openPresentationChannel((message) => {
       if (message.kind === "notes") sendState();

@@ -9,6 +9,8 @@ import { lazyComponent } from "../common/lazy-component";
 
 /** What the reader has typed into the search, or null while it is closed. */
 const query = signal<string | null>(null);
+/** Whether the last key was an Enter that came while the dialog was still loading. */
+let hasEarlyEnter = false;
 const SearchDialog = lazyComponent(async () => {
   try {
     return (await import("./search-dialog")).SearchDialog;
@@ -18,6 +20,11 @@ const SearchDialog = lazyComponent(async () => {
     throw error;
   }
 });
+
+function openSearch(): void {
+  hasEarlyEnter = false;
+  query.value = "";
+}
 
 /** Whether the event's target is an editor or form field. */
 const isEditable = (target: EventTarget | null): boolean =>
@@ -29,7 +36,7 @@ function isSearchShortcut(event: KeyboardEvent): boolean {
   return event.key === "/" && !event.ctrlKey && !event.metaKey && !isEditable(event.target);
 }
 
-/** Keeps the letters that are typed while the dialog is still loading. */
+/** Keeps the keys that are typed while the dialog is still loading. */
 function typeAhead(event: KeyboardEvent): void {
   const typed = query.peek();
   if (typed === null || event.ctrlKey || event.metaKey || document.querySelector("dialog[open]") !== null) return;
@@ -37,6 +44,7 @@ function typeAhead(event: KeyboardEvent): void {
   else if (event.key === "Backspace") query.value = typed.slice(0, -1);
   else if (event.key.length === 1) query.value = typed + event.key;
   else if (event.key !== "Enter") return;
+  hasEarlyEnter = event.key === "Enter";
   event.preventDefault();
   event.stopPropagation();
 }
@@ -48,7 +56,7 @@ export function SearchDialogHost(): JSX.Element | null {
       // Ignore the shortcut if an editor has handled the key, or if a dialog is already open.
       if (event.defaultPrevented || !isSearchShortcut(event) || document.querySelector("dialog[open]") !== null) return;
       event.preventDefault();
-      query.value = "";
+      openSearch();
     };
     addEventListener("keydown", onKey);
     addEventListener("keydown", typeAhead, true);
@@ -59,7 +67,21 @@ export function SearchDialogHost(): JSX.Element | null {
   }, []);
   if (query.value === null) return null;
   return (
-    <SearchDialog query={query.value} onType={(text) => (query.value = text)} onClose={() => (query.value = null)} />
+    <SearchDialog
+      hasEarlyEnter={() => hasEarlyEnter}
+      query={query.value}
+      onType={(text) => (query.value = text)}
+      onClose={() => (query.value = null)}
+    />
+  );
+}
+
+/** For the first page on a narrow screen, where `SearchButton` is hidden in the menu. */
+export function SearchIconButton(): JSX.Element {
+  return (
+    <button type="button" class="icon-button menu-button home-search" aria-label="Search" onClick={openSearch}>
+      <Icon name="search" />
+    </button>
   );
 }
 
@@ -71,7 +93,7 @@ export function SearchButton({ onOpen }: { onOpen: () => void }): JSX.Element {
       aria-keyshortcuts={isMac ? "/ Meta+K" : "/ Control+K"}
       onClick={() => {
         onOpen();
-        query.value = "";
+        openSearch();
       }}
     >
       <Icon name="search" /> Search <kbd aria-hidden="true">/</kbd>

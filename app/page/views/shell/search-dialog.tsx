@@ -2,7 +2,6 @@
 import summaries from "built:protocol-summaries";
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState, useLayoutEffect } from "preact/hooks";
-import { isShortAnswer } from "../../../course/notebook-ids";
 import { loadSearchEntries, chapterNumberOf, type SearchIndexEntry } from "../../client/course";
 import { formatSearchNote, search, snippetOf, type SearchOutcome } from "../../model/search";
 import { chapterOf, currentCourse } from "../../state/course/course";
@@ -67,9 +66,9 @@ function ResultItem({
   useEffect(() => {
     if (isSelected) element.current?.scrollIntoView({ block: "nearest" });
   }, [isSelected]);
-  const chapterLabel = isShortAnswer(chapter) ? "short answer" : chapterNumberOf(chapter) || chapterOf(chapter)?.title;
+  const chapterLabel = chapterNumberOf(chapter) || chapterOf(chapter)?.title;
   const locationLabel =
-    kind === "chapter" ? chapterNumberOf(chapter) : kind === "question" ? chapterLabel : `${kind} · ${chapterLabel}`;
+    kind === "chapter" ? chapterNumberOf(chapter) : kind === "question" ? "short answer" : `${kind} · ${chapterLabel}`;
   return (
     <li ref={element} id={id} role="option" aria-selected={isSelected} data-kind={kind}>
       <span class="found-name">{name}</span>
@@ -153,9 +152,11 @@ function ResultList({
 
 interface Properties extends Pick<SearchInputProperties, "query" | "onType"> {
   readonly onClose: () => void;
+  /** Whether the reader has pressed Enter before this script had loaded. */
+  readonly hasEarlyEnter: () => boolean;
 }
 
-export function SearchDialog({ query, onType, onClose }: Properties): JSX.Element {
+export function SearchDialog({ hasEarlyEnter, query, onType, onClose }: Properties): JSX.Element {
   const dialog = useRef<HTMLDialogElement>(null);
   const [allEntries, setAllEntries] = useState<readonly SearchIndexEntry[] | null>(null);
   // Whether the reader has pressed Enter before the entries had loaded.
@@ -164,6 +165,7 @@ export function SearchDialog({ query, onType, onClose }: Properties): JSX.Elemen
   // Opens at once: until then, `typeAhead` takes every Enter.
   useLayoutEffect(() => {
     dialog.current?.showModal();
+    setEnterPending(hasEarlyEnter());
     dialog.current?.querySelector("input")?.setSelectionRange(query.length, query.length);
     void loadEntries().then((results) => setAllEntries([...results, ...protocolEntries]));
   }, []);

@@ -85,9 +85,9 @@ test.each(moments)("an interrupt $wait ms after Run ends an endless cell (shared
   expect(chapter.runner.runs.peek().get("other")?.kind).toBe("running");
   void chapter.runner.interrupt();
   await settle();
-  const outcome = moment.wait < 100 ? "aborted" : "error";
+  const outcome = "aborted";
   expect([...chapter.runner.runs.peek()]).toEqual([["other", expect.objectContaining({ kind: "done", outcome })]]);
-  expect(shownBy(chapter, "other")).toEqual([outcome === "aborted" ? "0" : "Interrupted"]);
+  expect(shownBy(chapter, "other")).toEqual([moment.wait < 100 ? "0" : "Interrupted"]);
   await chapter.close();
 });
 

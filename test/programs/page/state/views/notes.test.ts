@@ -43,6 +43,14 @@ test("a new window asks what is presented, and closes when a newer one asks", ()
   expect(close).toHaveBeenCalledOnce();
 });
 
+test("the notes empty when their presentation ends, and not when that of another tab does", () => {
+  showOnWall({ steps: ["Generals"] });
+  void act(() => channel.receive({ kind: "ended", wall: "right" }));
+  expect(texts("ol li")).toEqual(["Generals"]);
+  void act(() => channel.receive({ kind: "ended", wall: "left" }));
+  expect(texts("main > p")[1]).toMatch(/^Nothing is being presented/);
+});
+
 test("the clock shows whole minutes and seconds, and Reset starts it again", () => {
   expect([0, 1, 58, 1, 695].map((seconds) => (pass(seconds), clock()))).toEqual([
     "0:00",

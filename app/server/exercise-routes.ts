@@ -3,7 +3,7 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { Answers } from "../work/answers";
 import type { CheckRequest, ExerciseResult, Grader, RunningCheck } from "../course/api-types";
-import { badRequest, conflict, forbidden, fileErrorToHttp, HttpError, notFound } from "./errors";
+import { badRequest, conflict, forbidden, HttpError, notFound, withHttpErrors } from "./errors";
 import { requestBody, routeParameter } from "./requests";
 import { withPathLock } from "../work/disk/files";
 
@@ -88,13 +88,9 @@ class RunningChecks {
 type Action = (id: string, request: FastifyRequest) => Promise<unknown>;
 
 /** Wraps an action to convert file system errors to HTTP errors that name the exercise's file. */
-const withHttpErrors = (action: Action) => async (request: FastifyRequest) => {
+const forExercise = (action: Action) => async (request: FastifyRequest) => {
   const id = exerciseId(request);
-  try {
-    return await action(id, request);
-  } catch (error) {
-    throw fileErrorToHttp(error, `exercises/${id}.ts`) ?? error;
-  }
+  return withHttpErrors(`exercises/${id}.ts`, action(id, request));
 };
 
 function contentOf(request: FastifyRequest): string {
@@ -115,20 +111,20 @@ function fileRoutes(app: FastifyInstance, route: string, answers: Answers): void
   };
   app.get(
     route,
-    withHttpErrors((id) => answers.read(id)),
+    forExercise((id) => answers.read(id)),
   );
-  app.put(route, withHttpErrors(save));
+  app.put(route, forExercise(save));
   app.get(
     `${route}/kept`,
-    withHttpErrors((id) => answers.backups(id)),
+    forExercise((id) => answers.backups(id)),
   );
   app.post(
     `${route}/kept`,
-    withHttpErrors((id, request) => answers.backUp(id, contentOf(request))),
+    forExercise((id, request) => answers.backUp(id, contentOf(request))),
   );
   app.post(
     `${route}/reset`,
-    withHttpErrors((id) => answers.reset(id)),
+    forExercise((id) => answers.reset(id)),
   );
 }
 

@@ -29,7 +29,7 @@ import type {
   BroadcastMessage,
 } from "./kernel";
 import { RequestError } from "./request-error";
-import { request, serverSettings } from "./server-request";
+import { request as requestJson, serverSettings } from "./server-request";
 import { randomId } from "./random-id";
 
 type ExecuteFuture = IShellFuture<IExecuteRequestMsg, IExecuteReplyMsg>;
@@ -79,7 +79,7 @@ export class SocketKernel implements ChapterKernel {
     if (this.#state.value.kind !== "unreachable") this.#state.value = { kind: "starting" };
     try {
       const body = { path: this.path, name: this.kernelName };
-      const model = (await request("api/kernels", { method: "POST", body })) as IModel;
+      const model = (await requestJson("api/kernels", { method: "POST", body })) as IModel;
       if (this.#closed) return;
       this.#attach(new KernelConnection({ model, serverSettings, handleComms: false }));
     } catch (error) {

@@ -47,7 +47,10 @@ test("words in any order, also with hyphens, in either spelling, and from the mi
 });
 
 test("“postgres” finds PostgreSQL", () => {
-  const entries = [entry("text", "Real systems", "DBOS uses Postgres."), entry("section", "PostgreSQL")];
+  const entries = [
+    { ...entry("text", "Real systems", "DBOS uses Postgres."), cell: "aside" },
+    entry("section", "PostgreSQL"),
+  ];
   expect(search(entries, "postgres").entries.map(({ name }) => name)).toEqual(["PostgreSQL", "Real systems"]);
 });
 

@@ -178,9 +178,9 @@ describe("an atomic write", () => {
     const file = course.path("notebooks/big.txt");
     await writeAtomically(file, texts[0]!);
     const lengths = new Set<number>();
-    const read = setInterval(() => lengths.add(readFileSync(file, "utf8").length), 0);
+    const timer = setInterval(() => lengths.add(readFileSync(file, "utf8").length), 0);
     for (let turn = 0; turn < 20; turn += 1) await writeAtomically(file, texts[turn % 2]!);
-    clearInterval(read);
+    clearInterval(timer);
     expect([...lengths]).toEqual([300_000]);
   });
 

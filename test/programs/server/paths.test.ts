@@ -4,7 +4,7 @@ import { createConnection } from "node:net";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { CourseServer } from "../../../app/server/main";
 import { isAccessAllowed, CoursePaths } from "../../../app/server/paths";
-import { ask, link, makeCourse, secret, serve } from "./sample-course";
+import { link, makeCourse, secret, serve } from "./sample-course";
 import type { Course } from "./sample-course";
 
 let course: Course;

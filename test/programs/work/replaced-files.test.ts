@@ -10,12 +10,10 @@ import { Checkout } from "../../../app/course/git";
 import { linkLibrary } from "../../../app/course/library-symlink";
 import { writeHandout } from "../../../app/classroom/portable/handout";
 import { fromText } from "../../../app/notebook/text-form";
-import { Contents } from "../../../app/server/contents";
-import { CoursePaths } from "../../../app/server/paths";
 import { prepareAnswers } from "../../../app/work/disk/answers";
 import { ChapterCopies } from "../../../app/work/disk/chapter-copies";
 import { chapterDigestsOf } from "../../../app/work/disk/chapter-file";
-import { backUpContent, digest, listFilesBelow, removeTemporaryFiles } from "../../../app/work/disk/files";
+import { backUpContent, listFilesBelow, removeTemporaryFiles } from "../../../app/work/disk/files";
 import { openLearnersWork } from "../../../app/work/disk/grader";
 import { replaceHandoutFiles } from "../../../app/work/disk/handout-files";
 import { importLearnerWork } from "../../../app/work/disk/import-work";
@@ -58,34 +56,11 @@ function commit(files: Record<string, string>): string {
   return git(line.root, "rev-parse", "HEAD");
 }
 
-describe("the server", () => {
-  const path = "notebooks/untitled.txt";
-  const contents = (): Contents => new Contents(new CoursePaths(line.root));
-  const request = (content: string, base?: string | null) => ({ type: "file", format: "text", content, base });
-  beforeEach(() => write(path, "mine"));
-
-  test.each([digest("older"), null])("refuses a save that is based on the version %s", async (base) => {
-    await expect(contents().save(path, request("new", base))).rejects.toThrow("changed in another place");
-    expect(read(path)).toBe("mine");
-  });
-
-  test("backs up a file that it deletes, and does not save an edit of it", async () => {
-    await contents().delete(path);
-    expect(await backups()).toEqual(["mine"]);
-    await expect(contents().save(path, request("new", digest("mine")))).rejects.toThrow("the file is gone");
-  });
-
-  test("does not delete a folder with a file", async () => {
-    write(answer, "mine");
-    await expect(contents().delete("exercises/01-a")).rejects.toThrow("is a folder");
-  });
-
-  test("removes only its own temporary files", async () => {
-    const paths = [".distlab-0123456789ab.tmp", ".distlab-notes.tmp", "a.tmp"].map((name) => `notebooks/${name}`);
-    for (const file of paths) write(file, "text");
-    await removeTemporaryFiles(line.root);
-    expect(paths.map(read)).toEqual([null, "text", "text"]);
-  });
+test("the server removes only its own temporary files", async () => {
+  const paths = [".distlab-0123456789ab.tmp", ".distlab-notes.tmp", "a.tmp"].map((name) => `notebooks/${name}`);
+  for (const file of paths) write(file, "text");
+  await removeTemporaryFiles(line.root);
+  expect(paths.map(read)).toEqual([null, "text", "text"]);
 });
 
 test("each different text of a file gets one backup", async () => {

@@ -18,7 +18,7 @@ import { layOutAll } from "./state/hydration/deferred-layout";
 import { interceptLinks } from "./state/navigation/save-before-leaving";
 import { adoptEveningProgress, unsavedEveningProgress } from "./state/course/evening-tour-progress";
 import { saveRemovedText } from "./state/saving/removed-text";
-import { loadPredictions, areAllOutcomesShown, skipQuestion } from "./state/course/predictions";
+import { followPredictions, loadPredictions, areAllOutcomesShown, skipQuestion } from "./state/course/predictions";
 import { presenting } from "./state/navigation/presenting";
 import { removeEndedKernelRecords } from "./state/running/kernel-records";
 import { setPageEnvironment } from "./environment";
@@ -128,6 +128,7 @@ export async function startPage(openKernel = openServerKernel): Promise<void> {
   }
   storeTourWithWork();
   recordCompletedChapters();
+  followPredictions();
   applyTheme();
   // Repeats the reader's input from before the script had loaded.
   await replayEarlyEvents();

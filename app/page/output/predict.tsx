@@ -79,6 +79,8 @@ function formatAnnouncement(answer: string, settlement: PredictionSolution | nul
   return `${isRight ? "That is right." : `The answer is: ${settlement.right}.`} ${settlement.why}`;
 }
 
+const secondAnswerText = "You had already answered this elsewhere, and your first answer counts.";
+
 /** Answers that still await a confidence, by question. Module state, since rerunning a cell recreates its output. */
 const pendingAnswers = signal<ReadonlyMap<string, string>>(new Map());
 
@@ -91,13 +93,18 @@ function QuestionForm({
 }): JSX.Element {
   const answer = question.choices.find((choice) => choice === pendingAnswers.value.get(question.id)) ?? null;
   const [errorMessage, setErrorMessage] = useState("");
+  const [isSecondAnswer, setSecondAnswer] = useState(false);
   const storedPrediction = predictionsMade.value.get(question.id);
   const submit = async (confidence: number): Promise<void> => {
     if (answer === null) return;
     try {
       const savedPrediction = await course.predict(question.id, { answer, confidence });
       recordPrediction(savedPrediction);
-      announce(formatAnnouncement(String(savedPrediction.answer), settlement));
+      const isSecond = savedPrediction.answer !== answer || savedPrediction.confidence !== confidence;
+      setSecondAnswer(isSecond);
+      announce(
+        `${isSecond ? `${secondAnswerText} ` : ""}${formatAnnouncement(String(savedPrediction.answer), settlement)}`,
+      );
     } catch (error) {
       setErrorMessage(messageOf(error));
     }
@@ -112,6 +119,7 @@ function QuestionForm({
       <p class="predict-question">
         <b>Predict.</b> <InlineMarkdown text={question.question} />
       </p>
+      {isSecondAnswer ? <p class="soft">{secondAnswerText}</p> : null}
       {readerAnswer === null ? (
         <>
           <div class="choices" role="group" aria-label="Your answer">

@@ -14,13 +14,24 @@ export const attempts = signal<readonly PracticeAttempt[]>([]);
 
 const isSame = (one: PracticeAttempt, other: PracticeAttempt): boolean => one.at === other.at && one.id === other.id;
 
+/** Whether two attempts answer one problem of a round, as in two tabs. The store then lists only the first. */
+const haveOneProblem = (one: PracticeAttempt, other: PracticeAttempt): boolean =>
+  one.place !== undefined &&
+  JSON.stringify([one.id, one.place, one.given]) === JSON.stringify([other.id, other.place, other.given]);
+
+async function adoptStoredAttempts(): Promise<void> {
+  const stored = await course.practiceAttempts().catch(() => []);
+  // The reader may have answered meanwhile.
+  const newer = attempts
+    .peek()
+    .filter((attempt) => !stored.some((other) => isSame(attempt, other) || haveOneProblem(attempt, other)));
+  attempts.value = [...stored, ...newer];
+}
+
 /** If loading fails, a round begins at its first problem. */
 export async function loadAttempts(): Promise<void> {
   await Promise.allSettled((unsent().value ?? []).map(send));
-  const stored = await course.practiceAttempts().catch(() => []);
-  // The reader may have answered meanwhile.
-  const newer = attempts.peek().filter((attempt) => !stored.some((other) => isSame(attempt, other)));
-  attempts.value = [...stored, ...newer];
+  await adoptStoredAttempts();
 }
 
 /** Whether the problem is an incident whose diagnosis is already saved. */
@@ -28,11 +39,16 @@ export const isDiagnosed = ({ kind, given }: Problem): boolean =>
   kind.startsWith(`${onCallId}/`) &&
   attempts.value.some((attempt) => attempt.id === kind && JSON.stringify(attempt.given) === JSON.stringify(given));
 
-/** Adds an attempt to `attempts` at once, and saves it. `at` comes from the page's clock, as in `loadDueQuestions`. */
-export async function recordAttempt(answer: Omit<PracticeAttempt, "at">): Promise<void> {
+/**
+ * Adds an attempt to `attempts` at once, and saves it. `at` comes from the page's clock, as in `loadDueQuestions`.
+ * @returns the earlier answer to this problem of a round, if there is one, which counts in place of `answer`
+ */
+export async function recordAttempt(answer: Omit<PracticeAttempt, "at">): Promise<PracticeAttempt | undefined> {
   const attempt = { ...answer, at: new Date().toISOString() };
   attempts.value = [...attempts.peek(), attempt];
   await send(attempt);
+  await adoptStoredAttempts();
+  return attempts.peek().find((other) => haveOneProblem(attempt, other) && !isSame(attempt, other));
 }
 
 const resendIntervalMs = 3000;

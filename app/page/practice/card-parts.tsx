@@ -58,7 +58,11 @@ export function saveAnswer(
     isRight,
     isInRound: place !== undefined,
     place,
-  }).catch((error) => report(`Your answer could not be kept: ${reasonOf(error)}`));
+  }).then(
+    // The text does not mark that answer, since an incident's diagnosis is marked only after the reader's actions.
+    (first) => first && report("You had already answered this elsewhere, and your first answer counts."),
+    (error) => report(`Your answer could not be kept: ${reasonOf(error)}`),
+  );
 }
 
 export function Button({

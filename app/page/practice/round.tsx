@@ -80,8 +80,12 @@ function withoutOpenCase(kind: string, answers: readonly PracticeAttempt[]): rea
 function KnownRound({ kind }: { kind: ProblemKind | Complaint }): JSX.Element {
   const length = roundLengthOf(kind);
   const noun = "cases" in kind ? "Case" : "Problem";
-  const own = presenting.value ? [] : attempts.peek().filter(({ id, isInRound }) => id === kind.id && isInRound);
-  const [results, setResults] = useState(() => withoutOpenCase(kind.id, own).map(({ isRight }) => isRight));
+  const own = presenting.value ? [] : attempts.value.filter(({ id, isInRound }) => id === kind.id && isInRound);
+  const marksOf = (answers: readonly PracticeAttempt[]): readonly boolean[] => answers.map(({ isRight }) => isRight);
+  const [resultsHere, setResults] = useState(() => marksOf(withoutOpenCase(kind.id, own)));
+  // The saved answers count. They differ from this tab's if the reader has answered in another tab first.
+  const results = resultsHere.map((isRight, index) => own[index]?.isRight ?? isRight);
+  const allResults = own.length > results.length ? marksOf(own) : results;
   /** How many problems came before the one that is shown; null at the end of a round. */
   const placeAfter = (count: number): number | null => (count > 0 && count % length === 0 ? null : count);
   const [place, setPlace] = useState(placeAfter(results.length));
@@ -90,6 +94,7 @@ function KnownRound({ kind }: { kind: ProblemKind | Complaint }): JSX.Element {
   const [takesFocus, setTakesFocus] = useState(false);
   const problem = useMemo(() => (place === null ? null : problemAfter(kind, place, own)), [place]);
   const goTo = (next: number | null): void => {
+    setResults(allResults);
     setPlace(next);
     setExtra(null);
     setTakesFocus(true);
@@ -100,7 +105,7 @@ function KnownRound({ kind }: { kind: ProblemKind | Complaint }): JSX.Element {
         noun={noun}
         progress={{ length, results: results.slice(-length) }}
         takesFocus={takesFocus}
-        onRestart={() => goTo(results.length)}
+        onRestart={() => goTo(allResults.length)}
       />
     );
   const shown = extra ?? problem;
@@ -115,8 +120,8 @@ function KnownRound({ kind }: { kind: ProblemKind | Complaint }): JSX.Element {
       takesFocus={takesFocus || extra !== null}
       onAnswer={(isRight) => extra ?? setResults([...results, isRight])}
       next={{
-        label: placeAfter(place + 1) === null ? "End the round" : `Next ${noun.toLowerCase()}`,
-        act: () => goTo(placeAfter(place + 1)),
+        label: placeAfter(allResults.length) === null ? "End the round" : `Next ${noun.toLowerCase()}`,
+        act: () => goTo(placeAfter(allResults.length)),
       }}
       onAnother={(answer) => setExtra(problemLike(shown, answer, String(attempts.peek().length)))}
     />

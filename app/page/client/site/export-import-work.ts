@@ -5,7 +5,7 @@ import { backUpText, originalPathOf, backupPathOf } from "../../../work/backups"
 import { migrateLegacyBackups } from "../../../work/legacy-backups";
 import { mergeRecords } from "../../../work/merge-records";
 import { ProgressRecords } from "../../../work/progress-records";
-import { attemptsPath, donePath, progressPath } from "../../../work/record-paths";
+import { attemptsPath, predictionsPath, donePath, progressPath } from "../../../work/record-paths";
 import type { Store } from "../../../work/store";
 import { MemoryStore, type TextFile } from "../../../work/text-store";
 import { localStatePath, parseWorkFile, type WorkFile } from "../../../work/work-file";
@@ -122,7 +122,7 @@ export async function importWorkText(text: string): Promise<WorkImportResult> {
   const progressBefore = await records.progress();
   const { damagedPaths: damaged, counts } = await mergeRecords(source, store, importedPaths);
   for (const path of importedPaths) tellOtherTabs(path.replace(/^\.distlab\//, ""));
-  tellOtherTabs(attemptsPath);
+  for (const path of [attemptsPath, predictionsPath]) tellOtherTabs(path);
   importReadingPositions(progressBefore, await records.progress());
   importLocalState(parseJsonFields((await source.read(localStatePath))?.text) ?? {}, importedPaths);
   if (wasExported) await recordExport();

@@ -4,23 +4,34 @@
 import { signal, type ReadonlySignal } from "@preact/signals";
 import * as course from "../../client/course";
 import type { Question } from "../../../notebook/prediction";
+import { predictionsPath } from "../../../work/record-paths";
 import { presenting } from "../navigation/presenting";
+import { onChangeOf, tellOtherTabs } from "../saving/other-tabs";
 
 /** The reader's predictions, by question id. */
 export const predictionsMade = signal<ReadonlyMap<string, course.Prediction>>(new Map());
 
 export function recordPrediction(prediction: course.Prediction): void {
   predictionsMade.value = new Map(predictionsMade.peek()).set(prediction.id, prediction);
+  tellOtherTabs(predictionsPath);
 }
 
-/** Loads the predictions. If that fails, the questions can be answered again. */
+/** Loads the predictions. If that fails, the page keeps those that it has. */
 export async function loadPredictions(): Promise<void> {
-  const loaded = await course.predictions().catch(() => []);
-  // The reader may have answered meanwhile.
-  predictionsMade.value = new Map([
-    ...loaded.map((prediction) => [prediction.id, prediction] as const),
-    ...predictionsMade.peek(),
-  ]);
+  const before = predictionsMade.peek();
+  const loaded = await course.predictions().catch(() => null);
+  if (loaded === null) return;
+  const present = [...predictionsMade.peek().values()];
+  const madeMeanwhile = present.filter(({ id }) => !before.has(id));
+  const next = new Map([...loaded, ...madeMeanwhile].map((prediction) => [prediction.id, prediction]));
+  // An equal map would render every view of the course again.
+  if (JSON.stringify([...next.values()]) !== JSON.stringify(present)) predictionsMade.value = next;
+}
+
+/** Loads the predictions again whenever another tab, another browser or a command may have changed them. */
+export function followPredictions(): void {
+  onChangeOf(predictionsPath, loadPredictions);
+  addEventListener("focus", loadPredictions);
 }
 
 /** The questions that the reader has skipped since the page was loaded. */

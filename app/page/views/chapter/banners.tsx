@@ -38,9 +38,16 @@ export function LoadErrorBanner({
   );
 }
 
+interface Properties {
+  readonly chapter: OpenChapter;
+  /** False in a workbench. What concerns only the chapter's cells then waits until the reader is back at them. */
+  readonly showsCells?: boolean;
+}
+
 /** Reports that the kernel, which runs the cells, has crashed, cannot start or cannot be reached. */
-function KernelBanner({ chapter }: { chapter: OpenChapter }): JSX.Element | null {
+function KernelBanner({ chapter, showsCells }: Required<Properties>): JSX.Element | null {
   const state = chapter.kernel.state.value;
+  if (!showsCells && state.kind !== "unreachable") return null;
   if (state.kind === "dead") {
     return (
       <Banner tone="bad">
@@ -97,14 +104,14 @@ function SaveBanner({ chapter }: { chapter: OpenChapter }): JSX.Element | null {
   );
 }
 
-export function Banners({ chapter }: { chapter: OpenChapter }): JSX.Element {
+export function Banners({ chapter, showsCells = true }: Properties): JSX.Element {
   // A chapter that cannot be opened shows its warning in place of its cells.
   const ownWarning = typeof chapter.loading.value === "object" ? undefined : warningAbout(chapter.id);
   return (
     <div class="banners">
       <PreviousPortBanner />
       <FileWarnings concerns={(warning) => !isAboutNotebook(warning) || warning === ownWarning} />
-      <KernelBanner chapter={chapter} />
+      <KernelBanner chapter={chapter} showsCells={showsCells} />
       <SaveBanner chapter={chapter} />
       {hasUnsavedRecords.value ? (
         <Banner tone="warn">
@@ -115,7 +122,7 @@ export function Banners({ chapter }: { chapter: OpenChapter }): JSX.Element {
           </p>
         </Banner>
       ) : null}
-      {chapter.notices.value.map(({ id, text, action, earlierCopy }) => (
+      {(showsCells ? chapter.notices.value : []).map(({ id, text, action, earlierCopy }) => (
         <Banner tone="plain" key={id}>
           <p>
             {text}

@@ -4,6 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { chapterNumberOf, settledPredictions, type SettledPrediction } from "../../client/course";
 import { reasonOf } from "../../model/error-lines";
 import { InlineMarkdown } from "../../output/inline-markdown";
+import { predictionsMade } from "../../state/course/predictions";
 import { chapterOf } from "../../state/course/course";
 import { addressOf } from "../../state/navigation/route";
 import { LoadErrorBanner } from "../chapter/banners";
@@ -80,8 +81,8 @@ export function Predictions({ onMenu }: { onMenu: () => void }): JSX.Element {
     document.title = "Your predictions · distlab";
     scrollTo(0, 0);
     document.querySelector<HTMLElement>("#main")?.focus({ preventScroll: true });
-    load();
   }, []);
+  useEffect(load, [predictionsMade.value]);
   return (
     <main class="home predictions" id="main" tabIndex={-1} aria-busy={result === null}>
       <button type="button" class="icon-button menu-button home-menu" aria-label="Chapters" onClick={onMenu}>

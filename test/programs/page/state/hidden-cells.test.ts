@@ -11,6 +11,7 @@ vi.hoisted(() => vi.stubGlobal("localStorage", { getItem: () => null }));
 vi.mock("../../../../app/page/announcer", () => ({ announce() {} }));
 vi.mock("../../../../app/page/state/navigation/address", () => ({ ownNotebookIds: new Set() }));
 vi.mock("../../../../app/page/state/navigation/presenting", () => ({ presenting: signal(false) }));
+vi.mock("../../../../app/page/state/saving/other-tabs", () => ({ tellOtherTabs() {} }));
 vi.mock("../../../../app/page/client/course", () => ({
   predictions: async () => [],
   loadMap: async () => ({ chapters: [{ id: "05", predictions: [{ id: "05/early", answered: false }] }] }),

@@ -17,6 +17,7 @@ const { announce, ...work } = vi.hoisted(() => ({
 }));
 vi.mock("../../../../../app/page/announcer", () => ({ announce }));
 vi.mock("../../../../../app/page/client/backend", () => ({ readersWork: async () => work }));
+vi.mock("../../../../../app/page/state/saving/other-tabs", () => ({ tellOtherTabs() {} }));
 vi.mock("../../../../../app/page/state/course/course", () => ({
   chapterOf: (id: string) => (id === "14-raft" ? { title: "Raft" } : undefined),
   currentCourse: { value: null },
@@ -74,7 +75,7 @@ describe("a reader", () => {
     await expect.poll(() => texts(".bad")).toEqual(["Your answer could not be kept: the disk is full"]);
     click("90%");
     await expect.poll(() => texts(".is-right p")[0]).toBe("You said two, 57% sure. That is right.");
-    expect(announce).toHaveBeenLastCalledWith("That is right. It was sent again.");
+    expect(announce).toHaveBeenLastCalledWith(expect.stringMatching(/first answer counts\. That is right\. It was/));
     ask({ mine: "none" });
     expect(texts(".is-right strong")).toEqual(["two"]);
   });

@@ -31,7 +31,10 @@ export interface Store {
   list(folder: string): Promise<readonly string[]>;
   /** The names of the files and folders directly in a folder, sorted. */
   namesIn(folder: string): Promise<readonly string[]>;
-  /** Serializes read-modify-write operations. Not reentrant: a nested call deadlocks. */
+  /**
+   * Serializes read-modify-write operations. Not reentrant: a nested call deadlocks. `change` must download nothing,
+   * not even by `import()`, since no tab can save meanwhile.
+   */
   withLock<Result>(change: () => Promise<Result>): Promise<Result>;
   /** The version that a file with this text would have. */
   versionOf(text: string): string;

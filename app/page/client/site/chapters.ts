@@ -37,34 +37,59 @@ async function loadPublishedChapter(name: string): Promise<ChapterText> {
   return { text: await siteText(path), version: (await siteFileList()).files[path] ?? "" };
 }
 
-const browserCopies: ChapterCopyStorage = {
-  readChapter: loadPublishedChapter,
-  isCurrent: async () => (await newestFileListAddress()) === fileListAddress,
-  readCopy: async (name) => (await (await readersStore()).read(copyPathOf(name)))?.text ?? null,
-  readBase: async (name) => ((await readFields(mergeBasesPath))[`notebooks/${name}`] as CopyBase | undefined) ?? null,
-  async write(name, copy, base) {
-    const copies = new Map([[copyPathOf(name), { text: copy, at: new Date().toISOString() }]]);
-    await writeCopies(copies, { [`notebooks/${name}`]: base });
-  },
-  writeBase,
-  async readReleases(chapter) {
-    const { releasedCode } = await import("../../../course/earlier-chapter-versions");
-    const records = await siteRecords(chapter);
-    return records.releases.flatMap((release) => releasedCode(records, release, chapter) ?? []);
-  },
-  async backUp(name) {
-    const copy = await (await readersStore()).read(copyPathOf(name));
-    return copy === null ? null : backUpNotebook(`notebooks/${name}`, copy);
-  },
-  digest: fingerprintOf,
-};
+/** Another tab has written the copy or its base since this one read them. */
+class OutdatedCopy extends Error {}
 
-/** Merges the site's current version of a chapter into the reader's copy. */
-export const updateBrowserCopy = (name: string): Promise<void> => updateChapterCopy(name, browserCopies);
+/**
+ * Merges the site's current version of a chapter into the reader's copy. The merge downloads what it needs as it goes,
+ * so only its writes take the store's lock, and it begins again if another tab has written meanwhile.
+ */
+export async function updateBrowserCopy(name: string): Promise<void> {
+  const path = `notebooks/${name}`;
+  const [store, chapter] = await Promise.all([readersStore(), loadPublishedChapter(name)]);
+  const readStored = async () => ({
+    copy: await store.read(copyPathOf(name)),
+    base: ((await readFields(mergeBasesPath))[path] as CopyBase | undefined) ?? null,
+  });
+  const stored = await store.withLock(readStored);
+  const { copy, base } = stored;
+  const ifUnchanged = <Result>(write: () => Promise<Result>): Promise<Result> =>
+    store.withLock(async () => {
+      if (JSON.stringify(await readStored()) !== JSON.stringify(stored)) throw new OutdatedCopy();
+      return write();
+    });
+  const storage: ChapterCopyStorage = {
+    readChapter: async () => chapter,
+    isCurrent: async () => (await newestFileListAddress()) === fileListAddress,
+    readCopy: async () => copy?.text ?? null,
+    readBase: async () => base,
+    write(_name, text, newBase) {
+      const copies = new Map([[copyPathOf(name), { text, at: new Date().toISOString() }]]);
+      return ifUnchanged(() => writeCopies(copies, { [path]: newBase }));
+    },
+    writeBase: (_name, newBase) => ifUnchanged(() => writeBase(name, newBase)),
+    async readReleases(id) {
+      const { releasedCode } = await import("../../../course/earlier-chapter-versions");
+      const records = await siteRecords(id);
+      return records.releases.flatMap((release) => releasedCode(records, release, id) ?? []);
+    },
+    backUp: () => ifUnchanged(async () => copy && backUpNotebook(path, copy, chapter.text)),
+    digest: fingerprintOf,
+  };
+  await updateChapterCopy(name, storage).catch((error: unknown) => {
+    if (!(error instanceof OutdatedCopy)) throw error;
+    return updateBrowserCopy(name);
+  });
+}
 
-/** Records the merge base of a copy that is about to be made: the published chapter's fingerprints. */
-export const recordMergeBase = async (name: string): Promise<void> =>
-  writeBase(name, parseMergeSide(await loadPublishedChapter(name), fingerprintOf).digests);
+/**
+ * Downloads what the merge base of a new copy is made from: the published chapter.
+ * @returns the function that records the base, which needs the store's lock
+ */
+export async function prepareMergeBase(name: string): Promise<() => Promise<void>> {
+  const { digests } = parseMergeSide(await loadPublishedChapter(name), fingerprintOf);
+  return () => writeBase(name, digests);
+}
 
 /**
  * Writes copies of chapters and their merge bases in one transaction. With a wrong base, a later merge would take the

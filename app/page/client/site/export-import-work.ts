@@ -17,7 +17,7 @@ import { isPersistentStore } from "./browser-store";
 import { writeCopies } from "./chapters";
 import { exportLocalState, importLocalState, importReadingPositions } from "./local-state";
 import { mergeBasesPath, backUpNotebook, isEditedCopy, tryParseNotebook } from "./notebook-backups";
-import { requestPersistentStorage, readersStore, readFields, siteExercise, writeFields } from "./site";
+import { requestPersistentStorage, readersStore, readFields, siteExercise, siteText, writeFields } from "./site";
 
 /** The file that records when the reader last exported their work. */
 const lastExportPath = ".distlab/saved-file.json";
@@ -117,7 +117,8 @@ export async function importWorkText(text: string): Promise<WorkImportResult> {
   // An import adds nothing that exists only here, so it must not turn `hasUnexportedWork` true.
   const wasExported = !(await hasUnexportedWork());
   const bases = parseJsonFields((await source.read(mergeBasesPath))?.text) ?? {};
-  const { importedPaths, outdated } = await store.withLock(() => importFiles(source, store, bases));
+  const originals = await loadOriginals(source, store);
+  const { importedPaths, outdated } = await store.withLock(() => importFiles(source, store, bases, originals));
   const records = new ProgressRecords(store);
   const progressBefore = await records.progress();
   const { damagedPaths: damaged, counts } = await mergeRecords(source, store, importedPaths);
@@ -134,9 +135,32 @@ export async function importWorkText(text: string): Promise<WorkImportResult> {
 /** The exercise whose answer is at this path; null for other files. */
 const exerciseIdOf = (path: string): string | null => /^exercises\/(.+)\.ts$/.exec(path)?.[1] ?? null;
 
+/** The course's own texts, by the paths of the reader's files: the stubs of answers, and the chapters of copies. */
+type Originals = ReadonlyMap<string, string | null | undefined>;
+
+/** Downloads the originals that the import of `source` compares with, so that it needs none under the store's lock. */
+async function loadOriginals(source: Store, store: Store): Promise<Originals> {
+  const originalOf = async (path: string): Promise<string | null | undefined> => {
+    const id = exerciseIdOf(path);
+    if (id !== null) return (await siteExercise(id))?.stub;
+    // A chapter is only needed to back up one of two copies.
+    const hasTwoCopies = path.startsWith(".distlab/notebooks/") && (await store.read(path)) !== null;
+    return hasTwoCopies ? siteText(path.replace(/^\.distlab\//, "")).catch(() => null) : null;
+  };
+  return new Map(
+    await Promise.all((await source.list("")).map(async (path) => [path, await originalOf(path)] as const)),
+  );
+}
+
 /** Backs up an answer or a notebook. Returns where it is, in words, or null if nothing would have been lost. */
-async function backUp(store: Store, path: string, file: TextFile, bases?: JsonFields): Promise<string | null> {
-  if (exerciseIdOf(path) === null) return (await backUpNotebook(path, file, bases))?.location ?? null;
+async function backUp(
+  store: Store,
+  path: string,
+  file: TextFile,
+  original: string,
+  bases?: JsonFields,
+): Promise<string | null> {
+  if (exerciseIdOf(path) === null) return (await backUpNotebook(path, file, original, bases))?.location ?? null;
   await backUpText(store, path, file.text, file.at);
   return "that exercise's “Earlier versions”";
 }
@@ -158,6 +182,7 @@ async function importFiles(
   source: Store,
   store: Store,
   bases: JsonFields,
+  originals: Originals,
 ): Promise<{ readonly importedPaths: ReadonlySet<string>; readonly outdated: readonly OutdatedFile[] }> {
   const importedPaths = new Set<string>();
   const outdated: OutdatedFile[] = [];
@@ -167,7 +192,7 @@ async function importFiles(
     if (/^\.distlab\/[^/]+$/.test(path)) continue;
     const file = (await source.read(path))!;
     const id = exerciseIdOf(path);
-    const stub = id === null ? undefined : (await siteExercise(id))?.stub;
+    const original = originals.get(path);
     const existing = await store.read(path);
     // A backup never replaces another: if the texts differ, keep both.
     if (existing !== null && path.startsWith(".distlab/kept/")) {
@@ -175,13 +200,14 @@ async function importFiles(
       continue;
     }
     // An unchanged stub does not count as an answer.
-    const isStub = ({ text }: TextFile): boolean => id !== null && isUntouched(id, text, stub);
+    const isStub = ({ text }: TextFile): boolean => id !== null && isUntouched(id, text, original);
     const localFile = existing === null || isStub(existing) ? null : existing;
     if (isStub(file) || localFile?.text === file.text) continue;
     const coursePath = path.replace(/^\.distlab\//, "");
     const isTaken = localFile === null || (await winsOver(localFile, file, coursePath, bases));
     const loser = isTaken ? localFile : file;
-    const location = loser === null ? null : await backUp(store, coursePath, loser, isTaken ? undefined : bases);
+    const location =
+      loser === null ? null : await backUp(store, coursePath, loser, original ?? "", isTaken ? undefined : bases);
     if (!isTaken) {
       if (location !== null) outdated.push({ path: coursePath, location });
       continue;

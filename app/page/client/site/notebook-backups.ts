@@ -9,7 +9,7 @@ import { readNotebook, uniqueCellId, type Notebook } from "../../../notebook/not
 import { titleFromId } from "../../../course/notebook-ids";
 import { backUpText } from "../../../work/backups";
 import type { TextFile } from "../../../work/text-store";
-import { readersStore, readFields, siteText } from "./site";
+import { readersStore, readFields } from "./site";
 import { isObject } from "../../../notebook/json";
 
 /** The file with the merge bases of the reader's chapter copies, by chapter path. */
@@ -79,17 +79,19 @@ export function isEditedCopy(text: string, base: unknown): boolean {
 /**
  * Backs up a version that is about to be replaced, unless the course or another notebook has all its text.
  * @param path "notebooks/05-two-generals.ipynb"
+ * @param published the text of the course's chapter at `path`; empty if there is none
  * @param bases the merge bases, if the copy comes from another browser
  * @returns null if nothing would be lost
  */
 export async function backUpNotebook(
   path: string,
   { text, at }: TextFile,
+  published: string,
   bases?: JsonFields,
 ): Promise<ChapterBackup | null> {
   const notebook = tryParseNotebook(text);
   if (notebook === null) return { location: await backUpText(await readersStore(), path, text, at) };
-  const publishedSources = new Set(sourcesOf(tryParseNotebook(await siteText(path).catch(() => ""))));
+  const publishedSources = new Set(sourcesOf(tryParseNotebook(published)));
   const base = (bases ?? (await readFields(mergeBasesPath)))[path];
   const readerSources = editedSourcesOf(notebook, text, base).filter((source) => !publishedSources.has(source));
   if (readerSources.length === 0) return null;

@@ -120,8 +120,6 @@ export interface Chapter {
   readonly cells: readonly string[];
   /** The questions in which the chapter asks the reader to predict a cell's result. */
   readonly predictions: readonly { readonly id: string; readonly answered: boolean }[];
-  /** When the reader last ran a cell, predicted, checked an answer, or chose to go on here. A visit does not count. */
-  readonly workedAt?: string | undefined;
   /** The tasks of the deeper sections, without which the chapter is done. Omitted if there are none. */
   readonly deeper?: TaskIds | undefined;
   /** The sets of main tasks with which this reader has completed the chapter. Each still completes it. */

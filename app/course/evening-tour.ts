@@ -2,7 +2,7 @@
 
 import type { Notebook } from "../notebook/notebook";
 import { outline } from "../notebook/outline";
-import type { Chapter } from "./api-types";
+import type { Chapter, TourProgress } from "./api-types";
 import { onCallId } from "./notebook-ids";
 
 /** A link into a chapter. */
@@ -133,6 +133,15 @@ export const eveningTour = {
   next,
 };
 
+/** The index of the step at which the tour goes on: the current one, or else the first unfinished; -1 if it is finished. */
+export function stepOf(tour: Pick<TourProgress, "current" | "done"> | undefined): number {
+  const current = stops.findIndex(({ id }) => id === tour?.current);
+  return current >= 0 ? current : stops.findIndex(({ id }) => tour?.done.includes(id) !== true);
+}
+
+/** Whether one of the tour's steps is in this chapter. */
+export const isTourChapter = (id: string): boolean => stops.some(({ chapter }) => chapter === id);
+
 /** The id of a stop's first cell. */
 export function firstCellOfStop({ target }: TourStop, notebook: Notebook): string | undefined {
   if (target === null || "cell" in target) return target?.cell;
@@ -155,10 +164,6 @@ export const minutesOfStop = (stop: TourStop, chapters: readonly Pick<Chapter, "
 export const describeStopEnd = ({ endHeading }: TourStop): string =>
   endHeading === null ? "Come back when all checks pass." : `Stop at the heading “${endHeading}” and come back.`;
 
-export type Chapters = readonly { readonly id: string }[];
-
-export const hasAll = (chapters: Chapters, links: readonly TourLink[]): boolean =>
-  links.every(({ chapter }) => chapters.some(({ id }) => id === chapter));
-
 /** Whether the course has all chapters of the tour. A customised course may not. */
-export const hasEveningTour = (chapters: Chapters): boolean => hasAll(chapters, [...stops, next]);
+export const hasEveningTour = (chapters: readonly { readonly id: string }[]): boolean =>
+  [...stops, next].every(({ chapter }) => chapters.some(({ id }) => id === chapter));

@@ -19,6 +19,10 @@ export const isTeachersChapter = (id: string): boolean =>
 /** Whether an id has the form of a short answer's. A notebook that the reader created may match too. */
 export const isShortAnswer = (id: string): boolean => id.startsWith("q-");
 
+/** Whether a notebook is one of the course's chapters. `own` marks a notebook that the reader has created. */
+export const isChapter = ({ id, own }: { readonly id: string; readonly own: boolean }): boolean =>
+  !own && id !== galleryId && id !== onCallId && !isShortAnswer(id);
+
 /** The source of a regular expression for the ids of notebooks that have their own HTML page. */
 export const pageIdPatternSource = `(?:\\d\\d|q)-[a-z0-9-]+|${galleryId}|${onCallId}`;
 

@@ -1,10 +1,12 @@
 /**
- * The short cuts: lists of links that leave the route for one purpose, and have no progress of their own. They are
- * apart from evening-tour.ts, which every chapter's page loads.
+ * What the short cuts say about themselves, and the titles of all routes. These words are apart from route.ts, which
+ * every chapter's page loads.
  */
-import { hasAll, hasEveningTour, type Chapters, type TourLink } from "./evening-tour";
+import { eveningTour, type TourLink } from "./evening-tour";
+import { routesOf, type RoutedChapter, type RouteId, type ShortCutId } from "./route";
 
 export interface ShortCut {
+  readonly id: ShortCutId;
   readonly title: string;
   /** Each description names the prerequisites that no earlier one has named. */
   readonly links: readonly TourLink[];
@@ -12,6 +14,7 @@ export interface ShortCut {
 
 /** For a reader who writes backend code. Each of its chapters from 06 on ends with a link to the next. */
 export const serviceShortCut: ShortCut = {
+  id: "service",
   title: "A short cut for your service",
   links: [
     {
@@ -49,6 +52,7 @@ export const serviceShortCut: ShortCut = {
 
 /** For a reader who wants consensus first. */
 const raftShortCut: ShortCut = {
+  id: "raft",
   title: "A short cut to Raft",
   links: [
     {
@@ -74,6 +78,14 @@ const raftShortCut: ShortCut = {
 
 export const shortCuts: readonly ShortCut[] = [serviceShortCut, raftShortCut];
 
-/** The short cuts that the end of the evening offers: those whose chapters the course has. */
-export const shortCutsAfterEvening = (chapters: Chapters): readonly ShortCut[] =>
-  hasEveningTour(chapters) ? shortCuts.filter(({ links }) => hasAll(chapters, links)) : [];
+/** The short cuts whose chapters the course has. */
+export const shortCutsIn = (chapters: readonly RoutedChapter[]): readonly ShortCut[] =>
+  shortCuts.filter(({ id }) => routesOf(chapters).some((route) => route.id === id));
+
+export const routeTitles: Readonly<Record<RouteId, string>> = {
+  weeks: "Your teacher's weeks",
+  course: "The whole course",
+  tour: eveningTour.title,
+  service: serviceShortCut.title,
+  raft: raftShortCut.title,
+};

@@ -30,7 +30,8 @@ function restoreView(chapter: string): void {
     for (const cell of document.querySelectorAll(".is-folded")) cell.classList.remove("is-folded", "only-asks");
   }
   const route = parseRoute(location.hash);
-  const position = positionToResume(route, loadReadingPosition(chapter, root.dataset["place"] ?? null), true);
+  const { place, placeAt } = root.dataset;
+  const position = positionToResume(route, loadReadingPosition(chapter, place, placeAt), true);
   const isSection = position === null && route.section !== null;
   const target = isSection ? findSectionHeading(route.section) : findCellElement(position?.cell ?? route.cell ?? "");
   const details = target?.closest<HTMLDetailsElement>("details.held-back");

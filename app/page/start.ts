@@ -1,14 +1,12 @@
 /** Renders the page, or hydrates a prerendered chapter. */
-import { computed, effect } from "@preact/signals";
 import { h, hydrate, render } from "preact";
 import type { ChapterHydrationData } from "../course/api-types";
 import { frameAddress, loadServer, openServerKernel } from "./client/backend";
-import { mergeProgress } from "./client/course";
 import { isSite } from "./client/site/site";
 import { prepareAnnouncer } from "./announcer";
 import { loadMath } from "./prose/math";
 import { sanitizeHtmlOutput, sanitizeProse, sanitizeSvg } from "./prose/sanitize";
-import { currentCourse, loadCourse, recordCompletedChapters } from "./state/course/course";
+import { loadCourse, recordCompletedChapters } from "./state/course/course";
 import { OpenChapter, preloaded } from "./state/chapter/chapter";
 import { standaloneChapterId } from "./state/navigation/address";
 import { restoreFocusTo, findLiveElement } from "./state/hydration/restore-focus";
@@ -16,7 +14,7 @@ import { replayEarlyEvents, replayFocusIn } from "./state/hydration/replay";
 import { applyHydrationData, readHydrationData } from "./state/hydration/hydration-data";
 import { layOutAll } from "./state/hydration/deferred-layout";
 import { interceptLinks } from "./state/navigation/save-before-leaving";
-import { adoptEveningProgress, unsavedEveningProgress } from "./state/course/evening-tour-progress";
+import { storeRouteWithWork } from "./state/course/chosen-route";
 import { saveRemovedText } from "./state/saving/removed-text";
 import { followPredictions, loadPredictions, areAllOutcomesShown, skipQuestion } from "./state/course/predictions";
 import { presenting } from "./state/navigation/presenting";
@@ -84,17 +82,6 @@ async function withAnswers(hydrationData: ChapterHydrationData): Promise<Chapter
 /** Loads the reader's progress and predictions. */
 const loadProgressAndPredictions = (): Promise<unknown> => Promise.all([loadCourse(), loadPredictions()]);
 
-/** Keeps this browser's progress on the tour and the stored one equal. The next page repeats a request that fails. */
-function storeTourWithWork(): void {
-  const canStore = computed(() => currentCourse.value !== null);
-  const saved = computed(() => currentCourse.value?.tour ?? null);
-  effect(() => void (saved.value && adoptEveningProgress(saved.value)));
-  effect(() => {
-    const unsaved = canStore.value ? unsavedEveningProgress(saved.value) : null;
-    if (unsaved !== null) mergeProgress({ tour: unsaved }).catch(() => undefined);
-  });
-}
-
 export async function startPage(openKernel = openServerKernel): Promise<void> {
   setPageEnvironment({
     base: serverBaseUrl,
@@ -126,7 +113,7 @@ export async function startPage(openKernel = openServerKernel): Promise<void> {
     // A static site's pages are the same for all readers, so load this reader's work from the browser.
     if (isSite) void loadProgressAndPredictions();
   }
-  storeTourWithWork();
+  storeRouteWithWork();
   recordCompletedChapters();
   followPredictions();
   applyTheme();

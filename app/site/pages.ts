@@ -16,7 +16,7 @@ import {
 import { emptyRecord } from "../work/attempt-record";
 import { standingOf } from "../work/standing";
 import { readPublished } from "../course/read-publication";
-import { shortCutsAfterEvening, type ShortCut } from "../course/short-cuts";
+import { shortCutsIn, type ShortCut } from "../course/short-cuts";
 import type { SiteExercise, SiteManifest } from "./formats";
 import type { ProgressListener } from "./compile-all";
 import type { CourseData } from "./course";
@@ -77,7 +77,7 @@ export function withChapterList(indexHtml: string, { course: { map }, descriptio
   );
   const list = `<h1>${escaped(map.title)}</h1>\n<ul>\n${chapters.join("\n")}\n</ul>`;
   const tour = map.weeks === undefined && hasEveningTour(map.chapters) ? renderEveningTour(map) : "";
-  const cuts = map.weeks === undefined ? shortCutsAfterEvening(map.chapters).map(renderShortCut).join("\n") : "";
+  const cuts = tour === "" ? "" : shortCutsIn(map.chapters).map(renderShortCut).join("\n");
   const preview = { title: map.title, description: courseDescription, ...coursePreviewImage, file: "" };
   // `Home` shows the application's name until the course has loaded.
   const ownTitle = `<title>${escaped(map.title)}</title>\n    <meta name="application-name" content="${escaped(map.title)}" />`;

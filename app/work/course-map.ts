@@ -86,26 +86,13 @@ export async function courseMapWithProgress(
     const standing = await standingIn(scores[info.id], info, answers);
     return { ...info, started: started ?? false, hasFile: started !== null, ...standing };
   };
-  const predictedAt = new Map(predictions.map(({ id, at }) => [id, at]));
   const chapters = chapterInfos.map(async ({ questions, ...info }) => {
     const exercises = await Promise.all(info.exercises.map(exerciseWithProgress));
-    const own = progressByChapter[info.id] ?? null;
-    const times = [
-      own?.ranAt,
-      own?.chosenAt,
-      ...exercises.map(({ checkedAt }) => checkedAt),
-      ...questions.map(({ id }) => predictedAt.get(id)),
-    ];
-    const workedAt = times
-      .filter((at) => at !== undefined)
-      .toSorted()
-      .at(-1);
     return {
       ...info,
       exercises,
       predictions: answerStatusOf(questions, predictions),
-      progress: own,
-      ...(workedAt !== undefined && { workedAt }),
+      progress: progressByChapter[info.id] ?? null,
     };
   });
   const warnings = [...notebookWarnings, ...(await records.warnings())];

@@ -13,7 +13,6 @@ export function applyProgressChange(
   const result = chapterProgress.withChange(previous, {
     ...change,
     lastAt: at,
-    ...(change.ran?.length && { ranAt: at }),
   });
   // A short answer (a brief notebook on one question) is for reference, so it does not change where the reader left
   // off.

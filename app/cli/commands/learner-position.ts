@@ -3,15 +3,14 @@
  * `debug` without an id.
  */
 import { chapterCompletionOf, withMainTasks, type ChapterTasks } from "../../course/completion";
-import { currentChapterOf, openExercisesOf, type WorkedChapter } from "../../course/current-chapter";
+import { eveningTour, stepOf, type TourStop } from "../../course/evening-tour";
+import { beginningAt, openExercisesOf, placeOf, type Place, type WorkedChapter } from "../../course/place-on-route";
 import type { Exercise, PracticeAttempt, Progress } from "../../course/api-types";
 import { CourseReader, type ChapterInfo, type ExerciseInfo } from "../../course/read-contents";
 import { handInOf, inOrderOfWeeks, isOpen, openWeeksOf } from "../../course/plan/follow-plan";
 import type { CoursePlan } from "../../course/plan/plan";
 import { planForLearner } from "../../course/plan/read-plan";
 import { answerStatusOf } from "../../course/prediction-questions";
-import { isOptionalChapter } from "../../course/reading-order";
-import { routeOf } from "../../course/route";
 import { Answers } from "../../work/answers";
 import { latestCheckOf } from "../../work/attempt-record";
 import type { AttemptRecords } from "../../work/attempt-record";
@@ -84,14 +83,33 @@ const checksOf = ({ attempts }: Standing): readonly { readonly id: string; reado
     })
     .toSorted((left, right) => right.at.localeCompare(left.at));
 
-export const latestChapter = ({ chapters, progress }: Standing): ChapterStanding | undefined =>
-  currentChapterOf(chapters, progress.leftOff, (chapter) => openExercisesOf(chapter).length > 0);
+export const placeIn = ({ chapters, progress }: Standing): Place<ChapterStanding> =>
+  placeOf({ ...progress, chapters }, (chapter) => openExercisesOf(chapter).length > 0);
+
+/** The tour's step, if the learner is on the tour and has not turned to another chapter since they went to that step. */
+export function tourStopOf(standing: Standing): TourStop | undefined {
+  const { route, detour } = placeIn(standing);
+  const isAside = detour !== undefined && openExercisesOf(detour).length > 0;
+  return route.id === "tour" && !isAside ? eveningTour.stops[stepOf(standing.progress.tour)] : undefined;
+}
+
+/** The exercise that a step of the tour sets, unless it is passed. Its task is the cell "task-NAME". */
+export function openExerciseOfStop(standing: Standing, { chapter, target }: TourStop): string | undefined {
+  const id = target !== null && "cell" in target ? target.cell.replace("task-", `${chapter}/`) : undefined;
+  return id === undefined || isPassed(standing, id) ? undefined : id;
+}
+
+/** The chapter from which `next` goes on. Undefined before the learner has begun. */
+export function latestChapter(standing: Standing): ChapterStanding | undefined {
+  const { detour, latest } = placeIn(standing);
+  const stop = tourStopOf(standing);
+  return stop === undefined ? (detour ?? latest) : standing.chapters.find(({ id }) => id === stop.chapter);
+}
 
 /**
- * The first exercise without full points, in this order: the main exercises of `from` that were already checked, those
- * of `from` and the unfinished chapters after it, those of unfinished earlier chapters, and then all others. Optional
- * chapters come after the required ones (the route), unless `from` is optional itself. In a teacher's course, `byWeeks`
- * comes before all these.
+ * The first exercise without full points, in this order: the main exercises of `from` that were already checked, its
+ * other main ones, those of the route's unfinished chapters from there on, those of the other unfinished chapters, and
+ * then all others. On a teacher's weeks, `byWeeks` comes before all these.
  * @param ids the exercises that have checks, in reading order
  */
 export function nextExercise(
@@ -100,17 +118,14 @@ export function nextExercise(
   from: ChapterStanding | undefined,
 ): string | undefined {
   const { chapters } = standing;
-  const start = from === undefined ? 0 : chapters.indexOf(from);
-  const onwards = [...chapters.slice(start), ...chapters.slice(0, start)];
-  const hasLeftRoute = from !== undefined && isOptionalChapter(from);
-  const path = (hasLeftRoute ? onwards : [...routeOf(onwards), ...onwards])
+  const { route, ahead } = placeIn(standing);
+  const path = [...(from === undefined ? [] : [from]), ...beginningAt(ahead, from), ...chapters]
     .filter((chapter) => chapter === from || !chapterCompletionOf(chapter).done)
     .flatMap((chapter) => withMainTasks(chapter).exercises.map(({ id }) => id));
   const begun = checksOf(standing).flatMap(({ id }) => (from && openExercisesOf(from).includes(id) ? [id] : []));
+  const due = route.id === "weeks" ? byWeeks(standing, from, begun) : [];
   const listed = standing.plan === undefined ? ids : chapters.flatMap(({ exercises }) => exercises.map(({ id }) => id));
-  return [...byWeeks(standing, from, begun), ...begun, ...path, ...listed].find(
-    (id) => ids.includes(id) && !isPassed(standing, id),
-  );
+  return [...due, ...begun, ...path, ...listed].find((id) => ids.includes(id) && !isPassed(standing, id));
 }
 
 /**
@@ -136,15 +151,15 @@ function byWeeks(
 }
 
 /**
- * The last checked exercise, if it lacks points and the learner has not moved on to another chapter since. Otherwise
- * `nextExercise`.
+ * The last checked exercise, if it lacks points and the learner has not named another chapter with `distlab next` since.
+ * Otherwise the one that `next` shows.
  */
 export function currentExercise(standing: Standing, ids: readonly string[]): string | undefined {
-  const from = latestChapter(standing);
   const [check] = checksOf(standing);
   if (check !== undefined && ids.includes(check.id) && !isPassed(standing, check.id)) {
-    const isLatest = check.at > (standing.progress.leftOff?.at ?? "");
-    if (isLatest || chapterOfExercise(standing, check.id) === from) return check.id;
+    const others = standing.chapters.filter((chapter) => chapter !== chapterOfExercise(standing, check.id));
+    if (others.every(({ progress }) => (progress?.chosenAt ?? "") < check.at)) return check.id;
   }
-  return nextExercise(standing, ids, from);
+  const stop = tourStopOf(standing);
+  return (stop && openExerciseOfStop(standing, stop)) ?? nextExercise(standing, ids, latestChapter(standing));
 }

@@ -4,7 +4,7 @@ import { counted } from "../../../lib/base/text/plural";
 import { formatCompletion, chapterCompletionOf, chapterPointsOf, withMainTasks } from "../../course/completion";
 import type { LabOffer } from "../../course/api-types";
 import { CourseReader } from "../../course/read-contents";
-import { isOfferDone } from "../../course/current-chapter";
+import { isOfferDone } from "../../course/place-on-route";
 import { labOf, labOffersAfter } from "../../course/suggested-lab-stages";
 import { formatDue, formatPoints, handInOf, isOpen } from "../../course/plan/follow-plan";
 import type { CoursePlan } from "../../course/plan/plan";

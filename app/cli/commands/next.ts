@@ -1,12 +1,14 @@
-/** `distlab next`: the next steps of the main path, which leads through a chapter's text, exercises and problems. */
+/** `distlab next`: the next steps on the learner's route, through a chapter's text, exercises and problems. */
 import type { Command } from "commander";
 import { grading } from "distlab";
 import type { LabOffer } from "../../course/api-types";
-import { isOfferDone, openExercisesOf } from "../../course/current-chapter";
+import { eveningTour, type TourStop } from "../../course/evening-tour";
+import { isOfferDone, openExercisesOf } from "../../course/place-on-route";
 import { labOf, labOffersAfter } from "../../course/suggested-lab-stages";
 import { formatChapterDuration, inReadingOrder, isOptionalChapter } from "../../course/reading-order";
 import { formatDue, handInOf, isOpen, openWeeksOf } from "../../course/plan/follow-plan";
-import { finish } from "../../course/route";
+import { finish, isFinished, routesOf } from "../../course/route";
+import { routeTitles } from "../../course/short-cuts";
 import { prepareAnswers } from "../../work/disk/answers";
 import { DiskStore } from "../../work/disk/disk-store";
 import { ProgressRecords } from "../../work/progress-records";
@@ -14,16 +16,61 @@ import { matchesChapter, refuseUnpublished } from "../chapter-arguments";
 import { courseFoldersOf, displayPath, saveFailureReporter } from "../context";
 import type { Context } from "../context";
 import { UsageError } from "../errors";
-import { chapterOfExercise, latestChapter, nextExercise, readStanding } from "./learner-position";
+import { alignColumns } from "../terminal";
+import {
+  chapterOfExercise,
+  latestChapter,
+  nextExercise,
+  openExerciseOfStop,
+  placeIn,
+  readStanding,
+  tourStopOf,
+} from "./learner-position";
 import type { ChapterStanding, Standing } from "./learner-position";
 
 export function define(command: Command, context: Context): void {
   command
-    .argument("[chapter]", "go on from this chapter, such as 13; default: from your latest work")
-    .action((arg: string | undefined) => showNextSteps(arg, context));
+    .argument("[chapter]", "go on from this chapter, such as 13; default: from your place on your route")
+    .option("--route [name]", "change your route; without a name, list the routes")
+    .action(async (arg: string | undefined, { route }: { readonly route?: string | true }) => {
+      if (route === true) return listRoutes(await readStanding(context), context);
+      if (route !== undefined) await chooseRoute(route, context);
+      await showNextSteps(arg, context);
+    });
 }
 
-const nameOf = ({ id, title }: ChapterStanding): string => `chapter ${id.split("-")[0]}, “${title}”`;
+const recordsOf = (context: Context): ProgressRecords =>
+  new ProgressRecords(new DiskStore(courseFoldersOf(context)), saveFailureReporter(context));
+
+function listRoutes(standing: Standing, { out }: Context): void {
+  const followed = placeIn(standing).route.id;
+  const rows = routesOf(standing.chapters).map((route) => [
+    route.id === followed ? out.style("cyan", "▸") : " ",
+    out.style("bold", route.id),
+    `${routeTitles[route.id]}${isFinished(route, standing.progress) ? " (finished)" : ""}`,
+  ]);
+  for (const line of alignColumns(rows)) out.line(line);
+  out.line("\nTo take one, add its name after --route.");
+}
+
+async function chooseRoute(name: string, context: Context): Promise<void> {
+  const { chapters, progress } = await readStanding(context);
+  const routes = routesOf(chapters);
+  const route = routes.find(({ id }) => id === name);
+  if (route === undefined)
+    throw new UsageError(`there is no route "${name}"; this course has ${routes.map(({ id }) => id).join(", ")}`);
+  if (isFinished(route, progress)) throw new UsageError(`you have finished “${routeTitles[route.id]}” already`);
+  const at = new Date().toISOString();
+  const leavesTour = route.id !== "tour" && progress.tour?.current;
+  await recordsOf(context).mergeProgress({
+    route: { id: route.id, at },
+    ...(leavesTour && { tour: { ...progress.tour, current: null, at } }),
+  });
+}
+
+const numberOf = ({ id }: ChapterStanding): string => id.split("-")[0]!;
+
+const nameOf = (chapter: ChapterStanding): string => `chapter ${numberOf(chapter)}, “${chapter.title}”`;
 
 async function findChapter({ chapters }: Standing, arg: string, context: Context): Promise<ChapterStanding> {
   const chapter = chapters.find(({ id }) => matchesChapter(arg, id));
@@ -35,6 +82,8 @@ async function findChapter({ chapters }: Standing, arg: string, context: Context
 async function showNextSteps(arg: string | undefined, context: Context): Promise<void> {
   const { root, out } = context;
   const standing = await readStanding(context);
+  const stop = arg === undefined ? tourStopOf(standing) : undefined;
+  if (stop !== undefined) return showTourStop(stop, standing, context);
   const ids = inReadingOrder(grading.exerciseIds(root));
   const from = arg === undefined ? latestChapter(standing) : await findChapter(standing, arg, context);
   if (from !== undefined && openExercisesOf(from).length === 0) showChapterEnd(from, standing, context);
@@ -45,11 +94,31 @@ async function showNextSteps(arg: string | undefined, context: Context): Promise
   }
   const chapter = chapterOfExercise(standing, id);
   // Record the named chapter as chosen, so that a later `next` or `hint`, and the home page, go on from it too.
-  if (arg !== undefined && chapter !== undefined) {
-    const records = new ProgressRecords(new DiskStore(courseFoldersOf(context)), saveFailureReporter(context));
-    await records.changeProgress(chapter.id, { chosenAt: new Date().toISOString() });
-  }
+  if (arg !== undefined && chapter !== undefined)
+    await recordsOf(context).changeProgress(chapter.id, { chosenAt: new Date().toISOString() });
   await showExercise(id, standing, context);
+  out.line(routeLine(standing, chapter));
+}
+
+/** Names the learner's route. If the chapter `shown` is off that route, it also says how to return. */
+function routeLine(standing: Standing, shown?: ChapterStanding): string {
+  const { route, ahead } = placeIn(standing);
+  const isAside = shown !== undefined && !ahead.includes(shown);
+  const next = ahead.find((chapter) => openExercisesOf(chapter).length > 0);
+  const wayBack = route.id === "tour" ? "--route tour" : next && numberOf(next);
+  const advice = isAside && wayBack ? `to return: npx distlab next ${wayBack}` : "all routes: npx distlab next --route";
+  return `  route   ${routeTitles[route.id]} (${advice})`;
+}
+
+/** Only the page ends a step of the tour, so this leads there, unless the step's exercise is left to do. */
+async function showTourStop(stop: TourStop, standing: Standing, context: Context): Promise<void> {
+  const { out } = context;
+  const { stops } = eveningTour;
+  out.line(`${out.style("bold", stop.title)}  step ${stops.indexOf(stop) + 1} of ${stops.length}`);
+  const id = openExerciseOfStop(standing, stop);
+  if (id === undefined) out.line("  go on   in the page (npx distlab start, then Continue)");
+  else await showExercise(id, standing, context);
+  out.line(routeLine(standing));
 }
 
 /** The lab stages that a chapter suggests building, and that the learner has not finished. */

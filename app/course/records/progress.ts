@@ -4,6 +4,14 @@
  */
 import * as is from "./fields";
 
+const stepPlace = is.record({
+  /** The step's id. */
+  id: is.required(is.id),
+  /** The cell at the top of the window, and its offset below the toolbar in pixels. */
+  cell: is.required(is.id),
+  below: is.required(is.kind<number>("a number", Number.isFinite)),
+});
+
 export const chapterProgress = is.record(
   {
     /** When the chapter was first opened. */
@@ -14,8 +22,10 @@ export const chapterProgress = is.record(
     cell: is.nullable(is.id, is.newest),
     /** The ids of the code cells that were run at least once. */
     ran: is.withDefault(is.setOf(is.id), []),
-    /** When the reader last ran a cell here. */
-    ranAt: is.optional(is.time, is.highest),
+    /** When the reader last read on here, off the tour. Opening the chapter, or looking something up, does not count. */
+    readAt: is.nullable({ ...is.time, merge: is.highest }),
+    /** Where the reader stopped in a step of the tour. Unlike `cell`, it stays when they look something up. */
+    step: is.optional(stepPlace),
     /** When the reader last chose to go on here, with `distlab next CHAPTER`. */
     chosenAt: is.optional(is.time, is.highest),
   },
@@ -45,6 +55,16 @@ const tourProgress = is.record(
   "at",
 );
 
+const routeChoice = is.record(
+  {
+    /** A `RouteId` of app/course/route.ts. Null, or one that this course lacks, stands for the default route. */
+    id: is.nullable(is.id, is.newest),
+    /** When the reader chose it; empty if that is not known. */
+    at: is.required(is.text),
+  },
+  "at",
+);
+
 export const progress = is.record({
   /** By chapter id. Only chapters that were opened have an entry. */
   chapters: is.withDefault(is.tableOf(chapterProgress), {}),
@@ -52,9 +72,13 @@ export const progress = is.record({
   leftOff: is.nullable(lastReadPosition),
   /** The progress on the tour "One evening". Missing until the reader has begun it. */
   tour: is.optional(tourProgress),
+  /** The route that the reader has chosen. Missing until they choose one. */
+  route: is.optional(routeChoice),
 });
 
 export type ChapterProgress = is.ValueOf<typeof chapterProgress>;
 export type LastReadPosition = is.ValueOf<typeof lastReadPosition>;
 export type TourProgress = is.ValueOf<typeof tourProgress>;
+export type StepPlace = is.ValueOf<typeof stepPlace>;
+export type RouteChoice = is.ValueOf<typeof routeChoice>;
 export type Progress = is.ValueOf<typeof progress>;

@@ -43,7 +43,7 @@ function serializeShadowRoots(root: HTMLElement): void {
 }
 
 /** Fields left out of the cache key: times (`at`, `openedAt` …) and reading positions, which do not affect the markup. */
-const ignoredField = /At$|^(?:at|leftOff|ran|cells?)$/;
+const ignoredField = /At$|^(?:at|leftOff|ran|cells?|below)$/;
 const maxCachedPages = 40;
 /** An LRU cache of rendered markup, keyed by its input. */
 const markupCache = new Map<string, string>();
@@ -96,7 +96,9 @@ export async function chapterPage(
   if (markup === null) return null;
   const chapterEntry = hydrationData.map.chapters.find(({ id }) => id === hydrationData.chapter);
   const { title = hydrationData.chapter, question, description = question, progress } = chapterEntry ?? {};
-  const positionAttribute = progress?.cell ? ` data-place="${escaped(progress.cell)}"` : "";
+  const positionAttribute = progress?.cell
+    ? ` data-place="${escaped(progress.cell)}" data-place-at="${escaped(progress.lastAt)}"`
+    : "";
   const data = JSON.stringify(hydrationData).replaceAll("<", "\\u003c");
   const replacements = {
     '<html lang="en">': `<html lang="en" data-chapter="${escaped(hydrationData.chapter)}"${positionAttribute}>`,

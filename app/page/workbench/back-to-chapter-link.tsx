@@ -3,8 +3,9 @@
  * exercise gets a link back to that chapter.
  */
 import type { JSX } from "preact";
+import { neighboursOf } from "../../course/route";
 import { chapterNumberOf } from "../client/course";
-import { chaptersOf, currentCourse } from "../state/course/course";
+import { routedCourse } from "../state/course/chosen-route";
 import type { ExerciseSession } from "../state/exercises/exercise-session";
 import { originAddress } from "../state/navigation/internal-links";
 import { addressOf } from "../state/navigation/route";
@@ -19,11 +20,11 @@ interface Origin {
 /** The chapter that the reader came from, if it offers an exercise of this one. */
 function originOf({ chapter }: ExerciseSession): Origin | undefined {
   const address = originAddress() ?? "";
-  const chapters = chaptersOf(currentCourse.value);
-  const index = chapters.findIndex(({ id }) => address.includes(`/${id}.html`));
-  const next = chapters[index + 1];
-  const isOffered = chapters[index]?.offers?.some(({ exercise }) => exercise.startsWith(`${chapter.id}/`));
-  return isOffered && next ? { id: chapters[index]!.id, address, next } : undefined;
+  const course = routedCourse.value;
+  const origin = course?.chapters.find(({ id }) => address.includes(`/${id}.html`));
+  if (!course || !origin?.offers?.some(({ exercise }) => exercise.startsWith(`${chapter.id}/`))) return undefined;
+  const { next } = neighboursOf(course, origin.id);
+  return next && { id: origin.id, address, next };
 }
 
 /** Links to the chapter that the reader came from and to the one after it, or else to this chapter's next step. */

@@ -32,16 +32,6 @@ async function chooseAFix(page: Page): Promise<void> {
   await poll(() => cell.innerText()).toContain("Now with a large machine");
 }
 
-async function answerFirstPrediction(page: Page): Promise<void> {
-  const question = page.getByRole("region", { name: "Prediction" }).first();
-  await scrollTo(question);
-  await question.getByRole("button").first().click();
-  await Promise.all([
-    page.waitForResponse(/course\/predictions\//),
-    question.getByRole("button", { name: "90%" }).click(),
-  ]);
-}
-
 /** A result may hold a further question. */
 async function skipQuestionsBefore(endOfStep: Locator, end: Locator): Promise<void> {
   const heldBack = endOfStep.locator("xpath=preceding-sibling::details[@class='held-back'][1]");
@@ -96,37 +86,3 @@ test("on a phone, from the first screen to the last step", async () => {
   await page.getByRole("link", { name: /Your next chapter\s*01/ }).waitFor();
   expect([context.pages().length, faults]).toEqual([1, []]);
 });
-
-test(
-  "the tour outlasts a look into another chapter, also in a second browser, but not work there",
-  { tags: "release" },
-  async () => {
-    const later = "03-building-blocks";
-    const { stops } = eveningTour;
-    const course = copyOfTheCourse("committed", [later, ...stops.map(({ chapter }) => chapter)]);
-    const [browser, server] = await Promise.all([launch(), serve(course)]);
-    onTestFinished(async () => {
-      await browser.close();
-      await server.close();
-      course.remove();
-    });
-    const { page } = await open(await newContext(browser, server), server, "", "held back");
-    await page.getByRole("link", { name: /^Start here\s*One evening/ }).click();
-    await page.getByRole("link", { name: "Start with step 1" }).click();
-    await page.locator(".evening-badge").waitFor();
-    for (const chapter of [later, stops[0]!.chapter]) {
-      await page.goto(`${server.origin}/${chapter}.html`);
-      await poll(() => server.ask("course/progress")).toMatchObject({ leftOff: { chapter } });
-    }
-    const { page: second } = await open(await newContext(browser, server), server, "", "held back");
-    await second.getByRole("link", { name: /^Continue with step 1 of 8\s*One evening/ }).waitFor();
-
-    for (const chapter of [later, stops[0]!.chapter]) {
-      await page.goto(`${server.origin}/${chapter}.html`);
-      if (chapter === later) await answerFirstPrediction(page);
-      await poll(() => server.ask("course/progress")).toMatchObject({ leftOff: { chapter } });
-    }
-    await page.goto(server.origin);
-    await poll(() => page.locator(".continue").innerText()).toMatch(/^Continue where you left off/i);
-  },
-);

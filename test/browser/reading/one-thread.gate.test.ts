@@ -7,7 +7,7 @@ import { makeCourse, shown, type CellSource } from "../support/course";
 import { cellOf, expectOnce, open, outputOf, poll, run, scrollTo, type } from "../support/harness";
 import { context, server, useCourse, useNewReader } from "../support/session";
 
-const [first, second, lab] = ["01-why-distribute", "02-eight-fallacies", "28-design-a-service"];
+const [first, second] = ["01-why-distribute", "02-eight-fallacies"];
 const text = (id: string, source: string): CellSource => ({ id, type: "markdown", source });
 const printed = (line: string) => [{ output_type: "stream", name: "stdout", text: line }];
 
@@ -57,7 +57,6 @@ useCourse(() =>
     [
       { id: first, distlab: { id: first }, cells },
       { id: second, distlab: { id: second }, cells: [text("title", "# Eight fallacies")] },
-      { id: lab, cells: [text("title", "# Design a service")], distlab: { id: lab, lab: { duration: "an evening" } } },
     ],
     {},
   ),
@@ -171,16 +170,4 @@ test("the search keeps the letters that are typed while it loads", async () => {
   await box.waitFor();
   await page.keyboard.type("t");
   await poll(() => box.inputValue()).toBe("eight");
-});
-
-test("a look into a lab does not replace the chapter on the first page", async () => {
-  const visitUntilSaved = async (chapter: string): Promise<Page> => {
-    const page = await visit(chapter);
-    await poll(() => server.ask("course/progress")).toMatchObject({ leftOff: { chapter } });
-    return page;
-  };
-  await (await visitUntilSaved(second)).close();
-  const page = await visitUntilSaved(lab);
-  await page.getByRole("link", { name: "distlab" }).first().click();
-  await poll(() => page.locator(".continue").innerText()).toMatch(/Continue where you left off\s+02/i);
 });

@@ -4,7 +4,7 @@ import { test } from "vitest";
 import { eveningTour } from "../../../app/course/evening-tour";
 import type { Progress } from "../../../app/course/api-types";
 import { copyOfTheCourse } from "../support/course";
-import { cellOf, open, poll, run } from "../support/harness";
+import { open, poll } from "../support/harness";
 import { context, server, useCourse, useNewReader } from "../support/session";
 import { flush, rendered } from "../support/idle";
 
@@ -78,47 +78,34 @@ test("a reload and Back keep the place, and the link that led there still leads 
   await poll(() => placeIn(page)).toBe(atSection);
 });
 
-async function workElsewhere(): Promise<void> {
-  const { page } = await open(context, server, elsewhere);
-  const id = await page.locator("[data-cell]:has(> .code-cell:not(.is-folded))").first().getAttribute("data-cell");
-  await cellOf(page, id!).scrollIntoViewIfNeeded();
-  const before = (await savedIn(elsewhere))?.ranAt;
-  await run(page, id!);
-  await poll(async () => (await savedIn(elsewhere))?.ranAt).not.toBe(before);
-  await page.close();
-}
-
-test(
-  "looking something up does not end the tour, even where one has worked before, but working there does",
-  { tags: "release" },
-  async () => {
-    await workElsewhere();
-    const page = await atSecondStop();
-    await readOn(page);
+test("search hits in the step's chapter and in another one move neither the route nor the place in the step", async () => {
+  const page = await atSecondStop();
+  const place = await readOn(page);
+  for (const [words, hit] of [
+    ["two generals problem", /· 05/],
+    ["fencing token", /term · 12/],
+  ] as const) {
     await page.getByRole("button", { name: /^Search/ }).click();
-    await page.getByRole("combobox").fill("fencing token");
-    await page
-      .getByRole("option", { name: /term · 12/ })
-      .first()
-      .click();
-    await page.waitForURL(new RegExp(elsewhere));
-    await readOn(page);
-    const card = page.locator(".home-next .continue").first();
-    await page.goto(`${server.origin}/index.html#/`);
-    await poll(() => card.innerText()).toMatch(/Continue with step 2 of/i);
-
-    await workElsewhere();
-    await page.reload();
-    await poll(() => card.innerText()).toMatch(/Continue where you left off/i);
-  },
-);
+    await page.getByRole("combobox", { name: /^Search/ }).fill(words);
+    await page.getByRole("option", { name: hit }).first().click();
+    await poll(() => placeIn(page)).not.toBe(place);
+  }
+  await page.waitForURL(new RegExp(elsewhere));
+  await readOn(page);
+  await page.getByRole("link", { name: "distlab" }).first().click();
+  await page.getByRole("link", { name: /^You last read\s*12/ }).waitFor();
+  await page.getByRole("link", { name: /^Continue with step 2 of/ }).click();
+  await page.getByRole("link", { name: /Continue with step 2 ·/ }).click();
+  await settled(page);
+  await poll(() => placeIn(page)).toBe(place);
+});
 
 test("the search says that it is loading, and keeps an Enter that comes early", async () => {
   const { page } = await open(context, server, "");
   const entries = Promise.withResolvers<void>();
   await page.route("**/course/search", (request) => entries.promise.then(() => request.continue()));
   await page.getByRole("button", { name: /^Search/ }).click();
-  await page.getByRole("combobox").fill("fencing token");
+  await page.getByRole("combobox", { name: /^Search/ }).fill("fencing token");
   await page.keyboard.press("Enter");
   await poll(() => page.locator(".search-note").innerText()).toContain("Loading");
   entries.resolve();

@@ -75,7 +75,7 @@ test("the keyboard finds a term and lands on its very word; so does a finger on 
 
   const phone = await page("", { viewport: { width: 390, height: 740 }, isMobile: true, hasTouch: true });
   await phone.getByRole("main").getByRole("button", { name: "Search" }).tap();
-  await phone.getByRole("combobox").fill("two rows");
+  await phone.getByRole("combobox", { name: /^Search/ }).fill("two rows");
   await phone.getByRole("option", { name: /Two rows/ }).tap();
   await poll(async () => (await phone.getByRole("heading", { name: "Two rows" }).boundingBox())?.y).toBeLessThan(300);
 });

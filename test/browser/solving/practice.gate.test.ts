@@ -243,7 +243,7 @@ test("the first page and the search lead to the problems", async () => {
   await page.locator(".problem-list a").click();
   await card.waitFor();
   await page.getByRole("button", { name: "Search" }).click();
-  await page.getByRole("combobox").fill("practise");
+  await page.getByRole("combobox", { name: /^Search/ }).fill("practise");
   await poll(() => page.getByRole("option").first().getAttribute("data-kind")).toBe("problems");
 });
 

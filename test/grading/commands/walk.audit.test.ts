@@ -42,6 +42,7 @@ async function paste(line: string, home: string, cwd = home) {
 
 /** What each command prints about a wrong answer. */
 const answers: Readonly<Record<string, RegExp>> = {
+  next: /The whole course/,
   start: /is ready: http/,
   check: /✗/,
   hint: /Hint \d|Repair this first/,

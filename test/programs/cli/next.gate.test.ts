@@ -8,6 +8,12 @@ import { commandLine } from "./fakes";
 import { useSampleCourse } from "../../support/sample-course";
 
 const course = useSampleCourse();
+// The tour's chapters that the sample lacks.
+for (const id of ["06-failure-detection", "08-replication", "on-call"])
+  write(
+    join(course, `notebooks/${id}.ipynb`),
+    JSON.stringify({ nbformat: 4, cells: [], metadata: { distlab: { id } } }),
+  );
 const day = (number: number): string => new Date(Date.UTC(2020, 0, number)).toISOString();
 
 /** For each exercise that was checked, one a day from day 1 on: its best score, and its stage. */
@@ -34,7 +40,9 @@ function learner(results: Results, others: object = {}) {
   return { root, type, say: async (...args: string[]) => (await type(...args)).out };
 }
 
-const visit = (chapter: string, number: number) => ({ progress: { leftOff: { chapter, at: day(number) } } });
+const reading = (chapter: string, number: number) => ({
+  progress: { chapters: { [chapter]: { openedAt: day(number), readAt: day(number) } } },
+});
 const [lamport, vector, store] = ["07-clocks/lamport", "07-clocks/vector-clock", "24-build-a-store/store"];
 const raftLog: Results = { "15-raft-log/append-entries": [12], "15-raft-log/advance-commit": [11] };
 const election: Results = { "14-raft-election/request-vote": [13], "14-raft-election/two-leaders": [5] };
@@ -50,6 +58,7 @@ test("next 13 says what to read and for how long, and the choice holds for next 
     "  edit    exercises/13-paxos/acceptor.ts",
     "  check   npx distlab check 13-paxos/acceptor --watch",
     "  hint    npx distlab hint 13-paxos/acceptor",
+    "  route   The whole course (all routes: npx distlab next --route)",
     "",
   ]);
   expect(existsSync(join(root, "exercises/13-paxos/acceptor.ts"))).toBe(true);
@@ -58,6 +67,7 @@ test("next 13 says what to read and for how long, and the choice holds for next 
   expect(await say("next", "24")).toMatch(
     /^Build a store {2}100 points, optional chapter\n.*, 30 min \+ several evenings /,
   );
+  expect(await say("next")).toMatch(/^Build a store.*route {3}The whole course \(to return: npx distlab next 13\)/s);
   expect(await say("hint")).toMatch(/^24-build-a-store\/store/);
   expect(await type("next", "99")).toMatchObject({ exitCode: 2, error: expect.stringContaining('no chapter "99"') });
 });
@@ -93,20 +103,52 @@ test.each<[string, Results, object, string, string?]>([
   ["no work", {}, {}, "01-why-distribute/availability"],
   ["an exercise that lacks one point", { "13-paxos/acceptor": [1], [lamport]: [9] }, {}, lamport],
   ["beginning a later exercise", { [lamport]: [1], [vector]: [1] }, {}, vector],
-  ["a deeper exercise", { "13-paxos/learner": [1] }, visit("13-paxos", 2), "13-paxos/acceptor", "13-paxos/learner"],
-  ["a visit since the last check", { [lamport]: [1] }, visit("13-paxos", 2), "13-paxos/acceptor", "13-paxos/acceptor"],
-  ["a check since the last visit", { [lamport]: [1] }, visit("13-paxos", 0), lamport],
-  ["a look into a solved chapter", { ...raftLog, [lamport]: [1] }, visit("15-raft-log", 9), lamport],
-  ["a look into a lab", { [lamport]: [1] }, visit("24-build-a-store", 9), lamport, lamport],
-  ["opening a lab before any chapter", {}, visit("24-build-a-store", 9), store],
+  ["a deeper exercise", { "13-paxos/learner": [1] }, reading("13-paxos", 2), "13-paxos/acceptor", "13-paxos/learner"],
+  ["reading on since the last check", { [lamport]: [1] }, reading("13-paxos", 2), "13-paxos/acceptor", lamport],
+  ["a check since the last reading", { [lamport]: [1] }, reading("13-paxos", 0), lamport],
+  ["rereading a solved chapter", { ...raftLog, [lamport]: [1] }, reading("15-raft-log", 9), lamport],
+  ["reading in a lab", { [lamport]: [1] }, reading("24-build-a-store", 9), lamport, lamport],
   ["beginning a lab", { [lamport]: [10], [store]: [0, 1] }, {}, store],
-  ["a lab's offered stage", { [lamport]: [10], [store]: [10, 2] }, {}, vector, store],
-  ["a lab's stage whose chapter is solved", { ...election, [store]: [10, 2] }, {}, store],
   ["a finished lab", { [lamport]: [10], [store]: [100, 6] }, {}, vector, vector],
 ])("where next and hint go on after %s", async (_what, results, others, next, hint) => {
   const { say } = learner(results, others);
   expect(await say("next")).toContain(`npx distlab check ${next} --watch`);
   if (hint !== undefined) expect((await say("hint")).split("\n")[0]).toBe(hint);
+});
+
+test("next --route lists the routes, and next follows the one that is chosen", async () => {
+  const { say, type } = learner({ [lamport]: [1] });
+  expect(await say("next", "--route")).toMatch(/^▸ +course +The whole course\n.* raft +A short cut to Raft\n/s);
+  expect(await say("next", "--route", "raft")).toContain("check 14-raft-election/request-vote ");
+  expect(await say("next")).toMatch(/check 14-raft-election\/request-vote .*route {3}A short cut to Raft/s);
+  expect((await say("hint")).split("\n")[0]).toBe(lamport);
+  expect(await say("next", "--route", "course")).toContain(`check ${lamport} `);
+  expect(await type("next", "--route", "weeks")).toMatchObject({
+    exitCode: 2,
+    error: expect.stringContaining('no route "weeks"; this course has course, '),
+  });
+});
+
+test("on a short cut, its lab follows its last chapter, and the whole course follows the lab", async () => {
+  const raft = { progress: { route: { id: "raft", at: day(0) } } };
+  expect(await learner(raftLog, raft).say("next")).toContain(`check ${store} `);
+  const finished = learner({ ...raftLog, [store]: [100, 6] }, raft);
+  expect(await finished.say("next")).toMatch(/check 01-why-distribute\/availability .*route {3}The whole course/s);
+  expect((await finished.type("next", "--route", "raft")).error).toContain("you have finished");
+});
+
+test("on the tour, next shows the step, and a named chapter until the learner returns", async () => {
+  const at = (current: string) => ({ progress: { tour: { current, done: [], at: day(2) } } });
+  expect(await learner({}, at("vote")).say("next")).toMatch(
+    /^The servers vote {2}step 6 of 8\n {2}go on {3}in the page/,
+  );
+  const { say } = learner({}, at("break-election"));
+  const step = await say("next");
+  expect(step).toMatch(/step 7 of 8\n.*check 14-raft-election\/two-leaders /s);
+  await say("next", "13");
+  expect(await say("next")).toMatch(/13-paxos\/acceptor.*One evening \(to return: npx distlab next --route tour\)/s);
+  expect(await say("next", "--route", "tour")).toBe(step);
+  expect(await say("hint")).toMatch(/^14-raft-election\/two-leaders/);
 });
 
 test("hint takes an answer's file, as check does", async () => {

@@ -84,7 +84,8 @@ test("it takes a little under two and a half hours, with two exercises", async (
 });
 
 test("a site shows it without scripts, unless one of its chapters is missing", () => {
-  const all = [...new Set(links.map(({ chapter }) => chapter))].map((id) => ({ id, title: id }));
+  const ids = [...links.map(({ chapter }) => chapter), "02-a", "03-a", "04-a"];
+  const all = [...new Set(ids)].map((id) => ({ id, title: id }));
   const pageWith = (chapters: typeof all): string =>
     withChapterList(read("app/page/index.html"), {
       course: { map: { title: "A course", chapters } },

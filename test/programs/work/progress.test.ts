@@ -12,7 +12,7 @@ describe("a chapter's progress", () => {
 
   test("changes only its time when the chapter is opened again", () => {
     const { chapters } = applyProgressChange(read, "01-a", {}, tuesday);
-    const ran = { ran: ["one"], ranAt: monday };
+    const ran = { ran: ["one"], readAt: null };
     expect(chapters["01-a"]).toEqual({ openedAt: monday, lastAt: tuesday, cell: "end", ...ran });
   });
 

@@ -23,7 +23,9 @@ function learnerWith(records: { readonly [path: string]: unknown }) {
 test("a damaged field is reported and ignored, and its neighbours count", async () => {
   const chapters = { a: { openedAt: day(1), cell: 3, ran: ["x", null] }, b: { cell: "y" } };
   const { records } = learnerWith({ [progressPath]: { chapters } });
-  expect((await records.progress()).chapters).toEqual({ a: { openedAt: day(1), lastAt: "", cell: null, ran: ["x"] } });
+  expect((await records.progress()).chapters).toEqual({
+    a: { openedAt: day(1), readAt: day(1), lastAt: "", cell: null, ran: ["x"] },
+  });
   expect(await records.warnings()).toEqual([
     `${progressPath} cannot be read completely: chapters > a > cell is 3; it must be an id. This value and 2 more will not count.`,
   ]);

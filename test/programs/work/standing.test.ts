@@ -78,33 +78,6 @@ test("the ticks of a failed check are stored, for the workbench and for the firs
   expect(chapters[0]!.exercises[0]!.complaints).toEqual({ settled: 2, count: 3 });
 });
 
-test("a chapter was last worked on at its last run, prediction, check or choice, and not at a later visit", async () => {
-  const { attempts, answers, records, failAt } = await openRepair();
-  const chapter = { id: "05", exercises: [{ id, title: "Repair", points: 24 }], questions: [{ id: "05/q" }] };
-  const workedAt = async () => {
-    const sources = { answers, records, scores: await attempts.all() };
-    return (await courseMapWithProgress({ title: "" }, [chapter as never], sources)).chapters[0]!.workedAt;
-  };
-  const acts = [
-    () => records.changeProgress("05", { ran: ["a"] }),
-    () => records.predict("05/q", { answer: "yes", confidence: 0.5 } as never),
-    () => failAt(1),
-    () => records.changeProgress("05", { chosenAt: new Date().toISOString() }),
-    () => records.changeProgress("05", { ran: ["a"] }),
-  ];
-  vi.useFakeTimers({ toFake: ["Date"] });
-  onTestFinished(() => void vi.useRealTimers());
-  expect(await workedAt()).toBeUndefined();
-  for (const [index, act] of acts.entries()) {
-    const morning = `2030-01-0${index + 1}T08:00:00.000Z`;
-    vi.setSystemTime(morning);
-    await act();
-    vi.setSystemTime(morning.replace("T08", "T20"));
-    await records.changeProgress("05", { cell: "b" });
-    expect(await workedAt()).toBe(morning);
-  }
-});
-
 test("a check names the complaints that it has settled, or the one that is back", async () => {
   const { failAt } = await openRepair();
   const newsAt = async (number: number) => {

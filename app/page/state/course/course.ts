@@ -4,7 +4,7 @@
  */
 import { computed, signal, type ReadonlySignal } from "@preact/signals";
 import { messageOf } from "../../../../lib/base/text/error-message";
-import { galleryId, isShortAnswer, onCallId } from "../../../course/notebook-ids";
+import { isChapter, isShortAnswer } from "../../../course/notebook-ids";
 import { formatCompletion, chapterCompletionOf, newlyCompletedTasks } from "../../../course/completion";
 import { firstWeekOf } from "../../../course/plan/follow-plan";
 import type { Week } from "../../../course/plan/plan";
@@ -44,7 +44,7 @@ export async function loadCourse(): Promise<void> {
 
 /** The course's numbered chapters. */
 export const chaptersOf = (loaded: course.CourseMap | null): readonly course.Chapter[] =>
-  loaded?.chapters.filter(({ id, own }) => !own && id !== galleryId && id !== onCallId && !isShortAnswer(id)) ?? [];
+  loaded?.chapters.filter(isChapter) ?? [];
 /** One of the course's unnumbered notebooks, unless this copy of the course leaves it out. */
 export const courseNotebookOf = (loaded: course.CourseMap | null, wanted: string): course.Chapter | undefined =>
   loaded?.chapters.find(({ id, own }) => !own && id === wanted);

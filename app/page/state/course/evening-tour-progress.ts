@@ -4,7 +4,8 @@
  */
 import { signal, type ReadonlySignal } from "@preact/signals";
 import type { TourProgress } from "../../../course/api-types";
-import { eveningTour } from "../../../course/evening-tour";
+import { eveningTour, stepOf } from "../../../course/evening-tour";
+import { stepIdsOf } from "../../../work/migrations/tour-steps";
 import { StoredValue } from "../storage/stored-value";
 import { namespacedKey } from "../storage/namespaced-key";
 
@@ -21,27 +22,12 @@ const storedProgress = new StoredValue<Partial<EveningProgress<unknown>>>(namesp
 const storedStepTime = new StoredValue<string>(namespacedKey("evening-at"));
 
 /** When the reader last went to a step (ISO 8601); empty if that is not known. */
-export const lastEveningStepAt = (): string => storedStepTime.value ?? "";
-
-/** Format version 5 stored a step as its index in this list. */
-const numberedSteps = ["lost-message", "safe-retry", "silent-server", "backup", "vote", "break-election", "last-seat"];
-
-/** A step that has left the route counts as the one that took its place, so a finished route stays finished. */
-const successors = new Map([["last-seat", "charged-twice"]]);
-
-/**
- * Converts one stored step, or a list of them, to current ids. For example, `[0, "last-seat"]` gives `["lost-message",
- * "charged-twice"]`. Values that are neither ids nor known indexes are dropped.
- */
-function idsOf(steps: unknown): string[] {
-  const ids: unknown[] = [steps].flat().map((step) => (typeof step === "number" ? numberedSteps[step] : step));
-  return ids.filter((id) => typeof id === "string").map((id) => successors.get(id) ?? id);
-}
+const lastEveningStepAt = (): string => storedStepTime.value ?? "";
 
 /** The progress, with each step as its index in today's route. */
 function readProgress(): EveningProgress<number> {
   const indexesOf = (steps: unknown): number[] =>
-    eveningTour.stops.flatMap(({ id }, index) => (idsOf(steps).includes(id) ? [index] : []));
+    eveningTour.stops.flatMap(({ id }, index) => (stepIdsOf(steps).includes(id) ? [index] : []));
   const { current, done } = storedProgress.value ?? {};
   return { current: indexesOf(current)[0] ?? null, done: indexesOf(done) };
 }
@@ -51,14 +37,18 @@ storedProgress.onOtherTabWrite(() => (progress.value = readProgress()));
 
 export const eveningProgress: ReadonlySignal<EveningProgress<number>> = progress;
 
-/** The index of the step at which the route goes on; -1 if it is finished. */
-export function nextEveningStep(): number {
+/** This browser's progress, with each step as its id. */
+export function ownTourProgress(): TourProgress {
   const { current, done } = progress.value;
-  return current ?? eveningTour.stops.findIndex((_, step) => !done.includes(step));
+  const idOf = (step: number): string => eveningTour.stops[step]!.id;
+  return { current: current === null ? null : idOf(current), done: done.map(idOf), at: lastEveningStepAt() };
 }
 
+/** The index of the step at which the tour goes on; -1 if it is finished. */
+export const nextEveningStep = (): number => stepOf(ownTourProgress());
+
 function writeProgress(current: string | undefined, finished: readonly string[]): void {
-  const done = new Set([...idsOf(storedProgress.value?.done), ...finished]);
+  const done = new Set([...stepIdsOf(storedProgress.value?.done), ...finished]);
   storedProgress.write({ current: current ?? null, done: [...done] });
   progress.value = readProgress();
 }
@@ -70,21 +60,19 @@ function writeProgress(current: string | undefined, finished: readonly string[])
 export function goToStep(step: number | null, finishedStep?: number): void {
   const { stops } = eveningTour;
   storedStepTime.write(new Date().toISOString());
-  writeProgress(stops[step ?? -1]?.id, idsOf(stops[finishedStep ?? -1]?.id));
+  writeProgress(stops[step ?? -1]?.id, stepIdsOf(stops[finishedStep ?? -1]?.id));
 }
 
 /** Takes in the progress that is stored with the reader's work. Its current step counts if it is the newer one. */
 export function adoptEveningProgress(saved: TourProgress): void {
   const isNewer = storedProgress.value === null || saved.at > lastEveningStepAt();
   if (isNewer) storedStepTime.write(saved.at);
-  writeProgress(idsOf(isNewer ? saved.current : storedProgress.value?.current)[0], idsOf(saved.done));
+  writeProgress(stepIdsOf(isNewer ? saved.current : storedProgress.value?.current)[0], stepIdsOf(saved.done));
 }
 
 /** This browser's progress, if it has something that `saved` lacks. Otherwise null. */
 export function unsavedEveningProgress(saved: TourProgress | null): TourProgress | null {
-  const { current, done } = progress.value;
-  const idOf = (step: number): string => eveningTour.stops[step]!.id;
-  const own = { current: current === null ? null : idOf(current), done: done.map(idOf), at: lastEveningStepAt() };
+  const own = ownTourProgress();
   const hasMoreSteps = own.done.some((id) => saved?.done.includes(id) !== true);
   return hasMoreSteps || own.at > (saved?.at ?? "") ? own : null;
 }
@@ -94,10 +82,6 @@ export const exportEveningProgress = (): object | null => storedProgress.value;
 
 /** Adds another browser's finished steps. Its current step is taken unless the reader is at an unfinished one here. */
 export function importEveningProgress({ current, done }: { readonly [field: string]: unknown }): void {
-  const ownStep = idsOf(storedProgress.value?.current).find((id) => !idsOf(done).includes(id));
-  writeProgress(ownStep ?? idsOf(current)[0], idsOf(done));
+  const ownStep = stepIdsOf(storedProgress.value?.current).find((id) => !stepIdsOf(done).includes(id));
+  writeProgress(ownStep ?? stepIdsOf(current)[0], stepIdsOf(done));
 }
-
-/** Whether the reader follows the route, and it leads through this chapter. */
-export const isOnEveningRoute = (chapter: string): boolean =>
-  progress.value.current !== null && eveningTour.stops.some((stop) => stop.chapter === chapter);

@@ -14,25 +14,36 @@ export interface ReadingPosition {
 }
 
 const storageKey = (chapter: string): string => namespacedKey(`place:${chapter}`);
+const timeKey = (chapter: string): string => namespacedKey(`place-at:${chapter}`);
 /** At least this many pixels of a partly scrolled cell are visible when the position is restored. */
 export const minVisiblePixels = 80;
 
 export function saveReadingPosition(chapter: string, { cell, below = 0 }: ReadingPosition): void {
   try {
     localStorage.setItem(storageKey(chapter), `${cell}@${below}`);
+    localStorage.setItem(timeKey(chapter), new Date().toISOString());
   } catch {
     // Storage is full. The reader's progress also has the cell.
   }
 }
 
 /**
- * The reading position stored in this browser, or else the one on the server.
+ * The newer of the reading positions in this browser and on the server. Only this browser's has an offset, so it also
+ * counts if both are at the same cell.
  * @param serverCellId the cell id that the server has
+ * @param serverAt when the server last heard of a visit to the chapter (ISO 8601)
  */
-export function loadReadingPosition(chapter: string, serverCellId: string | null): ReadingPosition | null {
-  const stored = localStorage.getItem(storageKey(chapter)) ?? serverCellId;
-  if (stored === null) return null;
-  const [, cell = stored, below] = /^(.*)@(-?\d+)$/.exec(stored) ?? [];
+export function loadReadingPosition(
+  chapter: string,
+  serverCellId?: string | null,
+  serverAt = "",
+): ReadingPosition | null {
+  const stored = localStorage.getItem(storageKey(chapter));
+  const [, cell = stored, below] = /^(.*)@(-?\d+)$/.exec(stored ?? "") ?? [];
+  const isOutdated =
+    cell === null || (cell !== serverCellId && serverAt > (localStorage.getItem(timeKey(chapter)) ?? ""));
+  if (serverCellId && isOutdated) return { cell: serverCellId };
+  if (cell === null) return null;
   return below === undefined ? { cell } : { cell, below: Number(below) };
 }
 

@@ -10,7 +10,7 @@ import { nearestPrerequisites } from "../../model/prerequisites";
 import { OpenChapter, preloaded } from "../../state/chapter/chapter";
 import { chapterOf, loadCourse, currentCourse, unpublishedWeekOf } from "../../state/course/course";
 import { isPrerendering } from "../../state/navigation/address";
-import { isOnEveningRoute } from "../../state/course/evening-tour-progress";
+import { isOnTourIn } from "../../state/course/chosen-route";
 import { presenting } from "../../state/navigation/presenting";
 import { addressOf, homeAddress } from "../../state/navigation/route";
 import { useScrollToRoute, useSaveScrollPosition } from "./scroll-position";
@@ -40,7 +40,7 @@ const EndOfStep = lazyComponent(async () => (await import("../pages/evening-tour
 
 /** For each step of the guided route "One evening", the id that `cellOf` gives. Undefined for steps in other chapters. */
 function eveningCells({ id, document }: OpenChapter, cellOf: typeof cellAfterStop): readonly (string | undefined)[] {
-  if (!isOnEveningRoute(id) || presenting.value) return [];
+  if (!isOnTourIn(id) || presenting.value) return [];
   return eveningTour.stops.map((stop) => (stop.chapter === id ? cellOf(stop, document.notebook.peek()) : undefined));
 }
 

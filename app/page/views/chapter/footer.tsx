@@ -1,20 +1,26 @@
 /** The end of a chapter's main path: whether the chapter is done, and where to go on. */
 import type { JSX } from "preact";
+import { eveningTour, isTourChapter } from "../../../course/evening-tour";
 import { isShortAnswer } from "../../../course/notebook-ids";
 import { isOptionalChapter } from "../../../course/reading-order";
+import { endOfShortCut, followedRouteOf, neighboursOf } from "../../../course/route";
 import type { OpenChapter } from "../../state/chapter/chapter";
-import { chapterOf, chaptersOf, currentCourse } from "../../state/course/course";
-import { addressOf } from "../../state/navigation/route";
+import { isOnTour, routedCourse } from "../../state/course/chosen-route";
+import { chapterOf } from "../../state/course/course";
+import { markGoingOn, takeRoute } from "../../state/course/progress";
+import { addressOf, eveningAddress } from "../../state/navigation/address";
 import { RemainingTasks } from "./remaining-tasks";
 import { LabOffers } from "./suggested-lab-stages";
 
-/** The links to the chapters before and after the chapter `id`. */
-function ChapterPager({ id }: { id: string }): JSX.Element | null {
-  const chapters = chaptersOf(currentCourse.value);
-  const index = chapters.findIndex((chapter) => chapter.id === id);
-  const previous = chapters[index - 1];
-  const next = chapters[index + 1];
-  if (index < 0) return null;
+/** The links to what comes before and after the chapter `id` on the reader's route. */
+export function ChapterPager({ id }: { id: string }): JSX.Element | null {
+  const course = routedCourse.value;
+  if (course === null) return null;
+  const { previous, next } = neighboursOf(course, id);
+  if (previous === undefined && next === undefined) return null;
+  const endsShortCut = endOfShortCut(course)?.lab.id === id;
+  const isOptional = next && isOptionalChapter(next) && !followedRouteOf(course).chapters.includes(next);
+  const goOn = (chapter: string): void => (endsShortCut ? takeRoute(null, chapter) : markGoingOn(chapter));
   return (
     <nav class="next-chapter" aria-label="Next and previous chapter">
       {previous === undefined ? (
@@ -25,9 +31,14 @@ function ChapterPager({ id }: { id: string }): JSX.Element | null {
           {previous.title}
         </a>
       )}
-      {next === undefined ? null : (
-        <a class="to-next" href={addressOf(next.id)}>
-          <small>{isOptionalChapter(next) ? "Next (optional)" : "Next"}</small>
+      {isOnTour.value && isTourChapter(id) ? (
+        <a class="to-next" href={eveningAddress}>
+          <small>Next (your route)</small>
+          {eveningTour.title}
+        </a>
+      ) : next === undefined ? null : (
+        <a class="to-next" href={addressOf(next.id)} onClick={() => goOn(next.id)}>
+          <small>{endsShortCut ? "Next (the short cut ends here)" : isOptional ? "Next (optional)" : "Next"}</small>
           {next.title}
           {next.question === null ? null : <em>{next.question}</em>}
         </a>

@@ -77,11 +77,16 @@ export function useSaveScrollPosition(chapter: OpenChapter, isChapterLoaded: boo
     const onScroll = (): void => {
       cancelSave ??= delay("saving", saveThrottleMs, savePosition);
     };
+    const onHide = (): void => {
+      // A tab that was never scrolled has no position with which to replace another browser's.
+      if (scrollY > 0 || cancelSave !== null) savePosition();
+      void chapter.progress.send();
+    };
     addEventListener("scroll", onScroll, { passive: true });
-    addEventListener("pagehide", savePosition);
+    addEventListener("pagehide", onHide);
     return () => {
       removeEventListener("scroll", onScroll);
-      removeEventListener("pagehide", savePosition);
+      removeEventListener("pagehide", onHide);
       cancelSave?.();
       releaseHold();
     };
@@ -172,6 +177,7 @@ export function useScrollToRoute(chapter: OpenChapter, isChapterLoaded: boolean)
   const currentRoute = route.value;
   useEffect(() => {
     if (!isChapterLoaded) return;
+    chapter.progress.arriveAt(currentRoute);
     const { hasScrolled, hasInteracted } = consumeEarlyScroll();
     if (hasInteracted || currentRoute.workbench !== undefined) return;
     const { section, cell, text } = currentRoute;

@@ -15,7 +15,7 @@ import { restoreOriginal } from "../../state/chapter/restore";
 import type { SaveState } from "../../state/saving/synced-file";
 import { formatEstimate } from "../../state/running/run-times";
 import { Icon } from "../common/icons";
-import { isOnEveningRoute } from "../../state/course/evening-tour-progress";
+import { isOnTourIn } from "../../state/course/chosen-route";
 import { lazyComponent } from "../common/lazy-component";
 import { loadPresenter } from "../presentation/load-presenter";
 import { Menu } from "../common/menu";
@@ -176,7 +176,7 @@ export function Toolbar({
       <button type="button" class="icon-button menu-button" aria-label="Chapters" onClick={onMenu}>
         <Icon name="menu" />
       </button>
-      {isOnEveningRoute(chapter.id) ? <EveningBadge /> : null}
+      {isOnTourIn(chapter.id) ? <EveningBadge /> : null}
       <span class="grow" />
       <RunProgress chapter={chapter} />
       <SaveStatus state={chapter.saver.state.value} onSave={() => void chapter.saver.saveNow()} />

@@ -3,12 +3,13 @@ import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
 import { settledText } from "../../../../lib/course/grading/complaints";
 import { problemRoundsIn } from "../../../course/problem-rounds";
-import { finish } from "../../../course/route";
+import { finish, neighboursOf } from "../../../course/route";
 import { mainPathOf } from "../../../notebook/going-deeper-sections";
 import { exerciseOf } from "../../../notebook/exercise";
 import { outline } from "../../../notebook/outline";
 import type { OpenChapter } from "../../state/chapter/chapter";
-import { chapterOf, chaptersOf, currentCourse } from "../../state/course/course";
+import { routedCourse } from "../../state/course/chosen-route";
+import { chapterOf } from "../../state/course/course";
 import type { ExerciseGrading } from "../../state/exercises/grading";
 import { addressOf } from "../../state/navigation/route";
 
@@ -19,9 +20,7 @@ interface LinkTarget {
 }
 
 function nextChapter(id: string): LinkTarget | null {
-  const chapters = chaptersOf(currentCourse.peek());
-  const index = chapters.findIndex((chapter) => chapter.id === id);
-  const next = index < 0 ? undefined : chapters[index + 1];
+  const next = routedCourse.value === null ? undefined : neighboursOf(routedCourse.value, id).next;
   return next === undefined ? null : { kind: "chapter", title: next.title, address: addressOf(next.id) };
 }
 

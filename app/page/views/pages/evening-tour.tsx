@@ -3,18 +3,18 @@
  * opening and next-step card that those chapters show.
  */
 import { Fragment, type ComponentChildren, type JSX } from "preact";
+import type { StepPlace } from "../../../course/records/progress";
+import type { RouteId } from "../../../course/route";
 import { eveningTour, minutesOfStop, type TourLink } from "../../../course/evening-tour";
-import { shortCutsAfterEvening } from "../../../course/short-cuts";
+import { shortCutsIn } from "../../../course/short-cuts";
 import { onCallId } from "../../../course/notebook-ids";
 import { chapterNumberOf } from "../../client/course";
 import { addressOf, eveningAddress } from "../../state/navigation/address";
 import { chapterOf, currentCourse } from "../../state/course/course";
-import {
-  eveningProgress,
-  goToStep,
-  lastEveningStepAt,
-  nextEveningStep,
-} from "../../state/course/evening-tour-progress";
+import { chooseRoute } from "../../state/course/chosen-route";
+import { eveningProgress, goToStep, nextEveningStep } from "../../state/course/evening-tour-progress";
+import { takeRoute } from "../../state/course/progress";
+import { saveReadingPosition } from "../../state/navigation/reading-position";
 import { Icon, ProgressRing } from "../common/icons";
 import { EveningResults } from "./evening-tour-results";
 import { PlainPage } from "./plain-page";
@@ -25,10 +25,18 @@ const { stops } = eveningTour;
 const addressOfStep = (step: number): string =>
   stops[step] ? addressOf(stops[step].chapter, stops[step].target) : eveningAddress;
 
-/** Whether the reader has been reading this step. Its chapter then opens where they stopped. */
-function isUnderWay(step: number): boolean {
-  const progress = step === eveningProgress.value.current ? chapterOf(stops[step]!.chapter)?.progress : null;
-  return typeof progress?.cell === "string" && progress.lastAt > lastEveningStepAt();
+/** Where the reader has stopped in this step; undefined if they have not begun it. */
+function placeInStep(step: number): StepPlace | undefined {
+  const stop = stops[step];
+  const place = stop && chapterOf(stop.chapter)?.progress?.step;
+  return place && place.id === stop.id ? place : undefined;
+}
+
+/** Going to a step chooses the tour as the reader's route. Going past the last one leaves it. */
+function takeStep(step: number, completedStep?: number): void {
+  goToStep(step, completedStep);
+  if (step < stops.length) takeRoute("tour", stops[step]!.chapter);
+  else chooseRoute(null);
 }
 
 /** A card that links to a step of the route, with a progress ring. `children` is the caption above the title. */
@@ -48,13 +56,18 @@ function StepCard({
   const { title = "Finish the evening", description = "See what you have learned, and where to go on." } =
     stops[step] ?? {};
   // The card at the end of a step always leads to the next one's beginning.
-  const resumes = completedStep === undefined && isUnderWay(step);
-  // Going to the step again would make it a fresh one, and change the link before the browser follows it.
-  const link = resumes
-    ? { href: addressOf(stops[step]!.chapter) }
-    : { href: addressOfStep(step), onClick: () => goToStep(step, completedStep) };
+  const place = completedStep === undefined ? placeInStep(step) : undefined;
+  const onClick = (): void => {
+    takeStep(step, completedStep);
+    // The chapter opens at its reading position, which a lookup may have moved.
+    if (place !== undefined) saveReadingPosition(stops[step]!.chapter, place);
+  };
   return (
-    <a class="continue" {...link}>
+    <a
+      class="continue"
+      href={place === undefined ? addressOfStep(step) : addressOf(stops[step]!.chapter)}
+      onClick={onClick}
+    >
       <ProgressRing
         fraction={doneCount / stops.length}
         size={44}
@@ -97,8 +110,8 @@ export function EndOfStep({ step, isHeldBack }: { step: number; isHeldBack: bool
           {stepName} ends here
         </StepCard>
       )}
-      <button type="button" class="link" onClick={() => goToStep(null)}>
-        Leave the route and read on
+      <button type="button" class="link" onClick={() => chooseRoute(null)}>
+        Leave the tour and read on
       </button>
     </nav>
   );
@@ -114,10 +127,10 @@ export function EveningBadge(): JSX.Element {
   );
 }
 
-/** A link that leaves the route. */
-const linkItem = ({ chapter, target, title, description }: TourLink): JSX.Element => (
+/** A link of a short cut. Following it chooses that short cut. */
+const linkItem = (id: RouteId, { chapter, target, title, description }: TourLink): JSX.Element => (
   <li key={title}>
-    <a href={addressOf(chapter, target)} onClick={() => goToStep(null)}>
+    <a href={addressOf(chapter, target)} onClick={() => takeRoute(id, chapter)}>
       {title}
     </a>
     . {description}
@@ -129,7 +142,7 @@ function WayOn(): JSX.Element {
   const { chapter, title, description } = eveningTour.next;
   return (
     <>
-      <a class="continue" href={addressOf(chapter)}>
+      <a class="continue" href={addressOf(chapter)} onClick={() => takeRoute(null, chapter)}>
         <span class="continue-words">
           <small>After the evening</small>
           <strong>{title}</strong>
@@ -137,10 +150,10 @@ function WayOn(): JSX.Element {
         </span>
         <Icon name="arrow" />
       </a>
-      {shortCutsAfterEvening(currentCourse.value?.chapters ?? []).map((shortCut) => (
+      {shortCutsIn(currentCourse.value?.chapters ?? []).map((shortCut) => (
         <Fragment key={shortCut.title}>
           <h2>{shortCut.title}</h2>
-          <ol>{shortCut.links.map(linkItem)}</ol>
+          <ol>{shortCut.links.map((link) => linkItem(shortCut.id, link))}</ol>
         </Fragment>
       ))}
     </>
@@ -166,14 +179,14 @@ export function Evening({ onMenu }: { onMenu: () => void }): JSX.Element {
         </>
       ) : (
         <StepCard step={nextStep}>
-          {nextStep === 0 && !isUnderWay(0) ? "Start" : "Continue"} with step {nextStep + 1} · {minutesLeft} minutes to
+          {nextStep === 0 && !placeInStep(0) ? "Start" : "Continue"} with step {nextStep + 1} · {minutesLeft} minutes to
           go
         </StepCard>
       )}
       <ol>
         {stops.map((stop, step) => (
           <li key={stop.title} aria-current={step === currentStep ? "step" : undefined}>
-            <a href={addressOfStep(step)} onClick={() => goToStep(step)}>
+            <a href={addressOfStep(step)} onClick={() => takeStep(step)}>
               {stop.title}
             </a>
             . {stop.description}

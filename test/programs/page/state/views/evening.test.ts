@@ -10,7 +10,6 @@ import {
   exportEveningProgress,
   goToStep,
   importEveningProgress,
-  isOnEveningRoute,
   nextEveningStep,
   unsavedEveningProgress,
 } from "../../../../../app/page/state/course/evening-tour-progress";
@@ -28,10 +27,8 @@ vi.mock("../../../../../app/page/state/course/course", () => ({
   get currentCourse() {
     const minutes = [10, 25, 30, 10, 10, 20, 20];
     const tourMinutes = Object.fromEntries(eveningTour.stops.map(({ id }, step) => [id, minutes[step]]));
-    const chapters = [...eveningTour.stops, ...shortCuts.flatMap(({ links }) => links)].map(({ chapter }) => ({
-      id: chapter,
-      tourMinutes,
-    }));
+    const ids = [...eveningTour.stops, ...shortCuts.flatMap(({ links }) => links)].map(({ chapter }) => chapter);
+    const chapters = [...ids, "02-a", "03-a", "04-a"].map((id) => ({ id, tourMinutes }));
     return { value: { chapters } };
   },
 }));
@@ -69,7 +66,6 @@ test("the overview leads to the current step, or else the first unfinished one, 
   click("Exercise: break an election");
   expect(card()[1]).toBe("Continue with step 7 · 95 minutes to go");
   expect(attributes("[aria-current=step] a", "href")).toEqual([`${election}.html#cell-task-two-leaders`]);
-  expect([generals, "07-clocks"].map(isOnEveningRoute)).toEqual([true, false]);
   expect(texts("ol small").at(-1)).toBe("On call · 10 min");
   expect(texts("h2")).not.toContain(shortCuts[0]!.title);
 });
@@ -89,7 +85,7 @@ test("a step's end counts that step once, and leaving the route keeps what is do
   expect([card(), exportEveningProgress()]).toEqual([expected, { current: "vote", done: ["backup"] }]);
   mount(EndOfStep, { step: 7, isHeldBack: false });
   expect(card().slice(2)).toEqual(["Finish the evening", "index.html#evening"]);
-  click("Leave the route");
+  click("Leave the tour");
   expect(eveningProgress.value).toEqual({ current: null, done: [4] });
 });
 
@@ -121,16 +117,6 @@ test("the stored progress counts if it is newer, and is sent what it lacks", () 
   expect(unsavedEveningProgress(unsaved)).toBeNull();
   adoptEveningProgress({ current: "vote", done: [], at: "3000-01-01T00:00:00.000Z" });
   expect(eveningProgress.value.current).toBe(5);
-});
-
-test("a step that the reader has begun goes on where its chapter was left", () => {
-  goToStep(1);
-  const hrefs = ["2000", "3000"].flatMap((year) => {
-    chapterOf.mockReturnValue({ progress: { cell: "two-bobs", lastAt: `${year}-01-01T00:00:00.000Z` } });
-    showOverview();
-    return attributes(".continue", "href");
-  });
-  expect(hrefs).toEqual([`${generals}.html#section-one-row`, `${generals}.html`]);
 });
 
 /** The texts between "You have finished" and the route's ending. */

@@ -13,15 +13,10 @@ import {
   poll,
   run,
   savedIs,
-  scrollTo,
-  stop,
   textOf,
   type as typeInto,
 } from "../support/harness";
-import { keepsWork, hasServer } from "../support/place";
-import { touchPlayer } from "../support/player-parts";
 import { context, server, useCourse, useNewReader } from "../support/session";
-import { needs } from "../../support/needs";
 
 useCourse(() => fixtureCourse());
 useNewReader();
@@ -33,21 +28,6 @@ interface KernelModel {
 }
 
 describe("a chapter", () => {
-  test(
-    "runs whole: every cell ends, colours and a chart are drawn, and nothing goes wrong in the page",
-    { tags: "sample" },
-    async () => {
-      const { page, faults } = await open(context, server, chapter);
-      await page.getByRole("button", { name: "Run all" }).click();
-      for (const id of ["first", "print", "chart", "player", "exercise", "last"]) await ended(page, id);
-      await poll(() => outputOf(page, "first").textContent()).toContain("C");
-      await poll(() => outputOf(page, "print").locator(".ansi-green").textContent()).toBe("elected");
-      await cellOf(page, "chart").locator(".chart-place svg .mark-line path").waitFor();
-      await poll(() => outputOf(page, "exercise").textContent()).toContain("checked 14-raft-election/request-vote");
-      expect(faults).toEqual([]);
-    },
-  );
-
   test("shows formulas, tables, footnotes and answers to unfold", async () => {
     const { page } = await open(context, server, chapter);
     const prose = cellOf(page, "prose");
@@ -60,114 +40,67 @@ describe("a chapter", () => {
     await poll(() => answer.isVisible()).toBe(true);
   });
 
-  test("plays a run: forward, back, by the keyboard, with each node's state and log beside the diagram", async () => {
-    const { page, faults } = await open(context, server, chapter);
+  test("asks before a surprising run, keeps the answer, and never waits for it", async () => {
+    const { page } = await open(context, server, chapter);
+    const question = cellOf(page, "predict").getByRole("region", { name: "Prediction" });
+    await question.getByText("How long until there is a leader?").waitFor();
+    expectOnce(await editorOf(page, "predict").isVisible()).toBe(false);
+    await run(page, "first");
+    await question.getByRole("button", { name: "never" }).click();
+    await question.getByRole("button", { name: "90%" }).click();
+    await question.getByText(/You said/).waitFor();
+    expectOnce(await server.ask("course/predictions")).toMatchObject([
+      { id: "14-raft-election/no-randomness", answer: "never", confidence: 0.9 },
+    ]);
+    await page.reload();
+    await question.getByText(/You said never, 90% sure/).waitFor();
     await cellOf(page, "predict").focus();
-    await page.keyboard.press("Control+Enter");
-    await poll(() => cellOf(page, "predict").locator(".run-number").textContent()).toBe("[1]");
-    await run(page, "player");
-    const player = cellOf(page, "player").getByRole("group", { name: /^Player/ });
-    const moment = player.getByRole("slider", { name: "Moment" });
-    await moment.waitFor();
-    const at = async (): Promise<number> => Number(await moment.inputValue());
-    const begin = await at();
-    await touchPlayer(cellOf(page, "player"));
-    await player.getByRole("button", { name: "Step forward" }).click();
-    await player.getByRole("button", { name: "Step forward" }).click();
-    expectOnce(await at()).toBe(begin + 2);
-    await player.getByRole("button", { name: "Step back" }).click();
-    expectOnce(await at()).toBe(begin + 1);
-    await player.focus();
-    await page.keyboard.press("ArrowRight");
-    expectOnce(await at()).toBe(begin + 2);
-    await page.keyboard.press("End");
-    await poll(() => player.locator(".dlp-node").count()).toBe(5);
-    await player.getByText("leader", { exact: true }).first().waitFor();
-    await poll(() => player.locator(".dlp-log li").count()).toBeGreaterThan(3);
-    await page.keyboard.press("Home");
-    await player.getByRole("button", { name: "Play" }).click();
-    await poll(at).toBeGreaterThan(1);
-    await player.getByRole("button", { name: "Pause" }).click();
-    expect(faults).toEqual([]);
+    await page.keyboard.press("Enter");
+    await editorOf(page, "predict").waitFor();
   });
 
-  if (keepsWork) {
-    test("asks before a surprising run, keeps the answer, and never waits for it", async () => {
-      const { page } = await open(context, server, chapter);
-      const question = cellOf(page, "predict").getByRole("region", { name: "Prediction" });
-      await question.getByText("How long until there is a leader?").waitFor();
-      expectOnce(await editorOf(page, "predict").isVisible()).toBe(false);
-      await run(page, "first");
-      await question.getByRole("button", { name: "never" }).click();
-      await question.getByRole("button", { name: "90%" }).click();
-      await question.getByText(/You said/).waitFor();
-      expectOnce(await server.ask("course/predictions")).toMatchObject([
-        { id: "14-raft-election/no-randomness", answer: "never", confidence: 0.9 },
-      ]);
-      await page.reload();
-      await question.getByText(/You said never, 90% sure/).waitFor();
-      await cellOf(page, "predict").focus();
-      await page.keyboard.press("Enter");
-      await editorOf(page, "predict").waitFor();
-    });
+  test("keeps the chosen answer while the question is shown anew", async () => {
+    const { page } = await open(context, server, chapter);
+    await run(page, "first");
+    const question = cellOf(page, "predict").getByRole("region", { name: "Prediction" });
+    await question.getByRole("button", { name: "never" }).click();
+    await chooseForCell(page, "predict", "Clear output");
+    await question.waitFor({ state: "detached" });
+    await cellOf(page, "predict").focus();
+    await page.keyboard.press("Control+Enter");
+    await ended(page, "predict");
+    await poll(() => question.getByRole("button", { name: "never" }).getAttribute("aria-pressed")).toBe("true");
+  });
 
-    test("keeps the chosen answer while the question is shown anew", async () => {
-      const { page } = await open(context, server, chapter);
-      await run(page, "first");
-      const question = cellOf(page, "predict").getByRole("region", { name: "Prediction" });
-      await question.getByRole("button", { name: "never" }).click();
-      await chooseForCell(page, "predict", "Clear output");
-      await question.waitFor({ state: "detached" });
-      await cellOf(page, "predict").focus();
-      await page.keyboard.press("Control+Enter");
-      await ended(page, "predict");
-      await poll(() => question.getByRole("button", { name: "never" }).getAttribute("aria-pressed")).toBe("true");
-    });
-
-    test("holds back what happens until one has predicted it or passes it over", async () => {
-      const { page } = await open(context, server, chapter, "held back");
-      const [player, line] = [cellOf(page, "player"), page.locator(".held-back")];
-      await line.waitFor();
-      expect([await player.isVisible(), await cellOf(page, "more").isVisible()]).toEqual([false, true]);
-      // The keys go past it, in both directions.
-      const focused = (): Promise<unknown> => page.evaluate("document.activeElement.dataset.cell");
-      await cellOf(page, "predict").focus();
-      for (const [key, cell] of [
-        ["ArrowDown", "more"],
-        ["ArrowUp", "predict"],
-        ["Shift+Enter", "more"],
-      ] as const) {
-        await page.keyboard.press(key);
-        await poll(focused).toBe(cell);
-      }
-      expectOnce(await player.isVisible()).toBe(false);
-      // Passing over is forgotten with the page; an answer is for good.
-      await page.getByText("Skip", { exact: true }).click();
-      await player.waitFor();
-      await page.reload();
-      const question = cellOf(page, "predict").getByRole("region", { name: "Prediction" });
-      await question.getByRole("button", { name: "never" }).click();
-      expectOnce(await player.isVisible()).toBe(false);
-      await question.getByRole("button", { name: "90%" }).click();
-      await player.waitFor();
-      await page.reload();
-      await player.waitFor();
-    });
-
-    test("shows all that predictions ask to whoever says so, in every chapter", async () => {
-      const { page } = await open(context, server, chapter, "held back");
-      const more = page.getByRole("button", { name: "Chapter actions" });
-      await page.locator(".held-back").waitFor();
-      await more.click();
-      await page.getByRole("menuitem", { name: "Always show results" }).click();
-      await cellOf(page, "player").waitFor();
-      await page.reload();
-      await cellOf(page, "player").waitFor();
-      await more.click();
-      await page.getByRole("menuitem", { name: "Hide results until I predict" }).click();
-      await page.locator(".held-back").waitFor();
-    });
-  }
+  test("holds back what happens until one has predicted it or passes it over", async () => {
+    const { page } = await open(context, server, chapter, "held back");
+    const [player, line] = [cellOf(page, "player"), page.locator(".held-back")];
+    await line.waitFor();
+    expect([await player.isVisible(), await cellOf(page, "more").isVisible()]).toEqual([false, true]);
+    // The keys go past it, in both directions.
+    const focused = (): Promise<unknown> => page.evaluate("document.activeElement.dataset.cell");
+    await cellOf(page, "predict").focus();
+    for (const [key, cell] of [
+      ["ArrowDown", "more"],
+      ["ArrowUp", "predict"],
+      ["Shift+Enter", "more"],
+    ] as const) {
+      await page.keyboard.press(key);
+      await poll(focused).toBe(cell);
+    }
+    expectOnce(await player.isVisible()).toBe(false);
+    // Passing over is forgotten with the page; an answer is for good.
+    await page.getByText("Skip", { exact: true }).click();
+    await player.waitFor();
+    await page.reload();
+    const question = cellOf(page, "predict").getByRole("region", { name: "Prediction" });
+    await question.getByRole("button", { name: "never" }).click();
+    expectOnce(await player.isVisible()).toBe(false);
+    await question.getByRole("button", { name: "90%" }).click();
+    await player.waitFor();
+    await page.reload();
+    await player.waitFor();
+  });
 
   test("shows an error at its line, for what the compiler refuses and for what is thrown", async () => {
     const { page } = await open(context, server, chapter);
@@ -194,30 +127,6 @@ describe("a chapter", () => {
     expectOnce(await cellOf(page, "last").locator(".run-note").count()).toBe(0);
   });
 
-  test("interrupts an endless loop and goes on with the same variables", { tags: "sample" }, async () => {
-    const { page } = await open(context, server, chapter);
-    await run(page, "first");
-    await typeInto(page, "print", "while (true) {}");
-    await cellOf(page, "print").getByRole("button", { name: "Run", exact: true }).click();
-    await kernelIs(page, "busy");
-    await cellOf(page, "print").locator(".run-note.running").waitFor();
-    await stop(page, "print");
-    await ended(page, "print");
-    await typeInto(page, "last", "leader + '!'");
-    await run(page, "last");
-    await poll(() => outputOf(page, "last").textContent()).toContain("C!");
-  });
-
-  test("restarts the kernel and runs all", async () => {
-    const { page } = await open(context, server, chapter);
-    await run(page, "last");
-    await page.getByRole("button", { name: "Chapter actions" }).click();
-    await page.getByRole("menuitem", { name: "Restart and run all" }).click();
-    for (const id of ["first", "print", "chart", "exercise", "last"]) await ended(page, id);
-    await poll(() => cellOf(page, "first").locator(".run-number").textContent()).toBe("[1]");
-    await poll(() => cellOf(page, "last").locator(".run-number").textContent()).toBe("[7]");
-  });
-
   test("shows output that a cell prints after it has ended, under that cell", async () => {
     const { page } = await open(context, server, chapter);
     await typeInto(page, "first", "setTimeout(() => console.log('late'), 700);");
@@ -241,28 +150,10 @@ describe("a chapter", () => {
       .hover({ position: { x: 40, y: 10 } });
     await page.locator(".hover-help").getByText("leader").waitFor();
   });
-
-  if (keepsWork) {
-    test("opens where it was left", async () => {
-      const { page } = await open(context, server, chapter);
-      await scrollTo(cellOf(page, "exercise"));
-      await page.evaluate("document.querySelector('[data-cell=\"last\"]').scrollIntoView({ block: 'end' })");
-      await poll(async () => JSON.stringify(await server.ask("course/progress"))).toMatch(
-        /"leftOff":\{"chapter":"14-raft-election","cell":"(?:predict|player|more|exercise|last)"/,
-      );
-      const before = Number(await page.evaluate("scrollY"));
-      expect(before).toBeGreaterThan(200);
-      await page.reload();
-      await cellOf(page, "last").waitFor();
-      await poll(async () => Number(await page.evaluate("scrollY"))).toBeGreaterThan(100);
-      await page.goto(`${server.origin}/#/`);
-      await page.getByText("Continue where you left off").waitFor();
-    });
-  }
 });
 
 // In a tab, a kernel ends with its page.
-describe("a chapter's kernel on the server", needs("the course's server", hasServer), () => {
+describe("a chapter's kernel on the server", () => {
   test("tells that the kernel was killed, and recovers by a restart", async () => {
     const { page } = await open(context, server, chapter);
     await run(page, "first");

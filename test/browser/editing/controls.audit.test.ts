@@ -3,9 +3,7 @@ import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { makeCourse } from "../support/course";
 import { cellOf, expectOnce, letTimePass, open, outputOf, poll, run, savedIs, type } from "../support/harness";
-import { hasServer, keepsWork } from "../support/place";
 import { context, server, useCourse, useNewReader } from "../support/session";
-import { needs } from "../../support/needs";
 
 const wait = "const wait = (ms: number) => new Promise((done) => setTimeout(done, ms));";
 const k = (max: number, more = ""): string =>
@@ -213,74 +211,64 @@ test("a value that was changed in the code counts more than the reader's", async
   await poll(() => slider(page).inputValue()).toBe("8");
 });
 
-if (keepsWork) {
-  test("the value is there after a reload, and in another tab, which runs nothing", async () => {
-    const page = await opened("01-fast", "b");
-    const other = (await open(context, server, "01-fast")).page;
-    await other.bringToFront();
-    await drag(page, [30]);
-    await poll(() => shown(other, "b")).toBe("60");
-    await poll(() => slider(other).inputValue()).toBe("30");
-    await poll(() => cellOf(other, "b").locator(".run-note").allTextContents()).toEqual([]);
-    await savedIs(page, "saved");
-    await page.reload();
-    await poll(() => slider(page).inputValue()).toBe("30");
-    await run(page, "b");
-    await poll(() => shown(page, "b")).toBe("60");
-    await poll(() => slider(page).inputValue()).toBe("30");
+test("the value is there after a reload, and in another tab, which runs nothing", async () => {
+  const page = await opened("01-fast", "b");
+  const other = (await open(context, server, "01-fast")).page;
+  await other.bringToFront();
+  await drag(page, [30]);
+  await poll(() => shown(other, "b")).toBe("60");
+  await poll(() => slider(other).inputValue()).toBe("30");
+  await poll(() => cellOf(other, "b").locator(".run-note").allTextContents()).toEqual([]);
+  await savedIs(page, "saved");
+  await page.reload();
+  await poll(() => slider(page).inputValue()).toBe("30");
+  await run(page, "b");
+  await poll(() => shown(page, "b")).toBe("60");
+  await poll(() => slider(page).inputValue()).toBe("30");
+});
+
+test("a tab that opens before the first has saved does not put an older result back", async () => {
+  let release = (): void => {};
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await context.route(/\.ipynb/, async (route) => {
+    if (route.request().method() === "PUT") await released;
+    await route.continue();
   });
-}
+  const page = await opened("01-fast", "b");
+  const other = (await open(context, server, "01-fast")).page;
+  await poll(() => shown(other, "b")).toBe("0");
+  await drag(page, [30]);
+  await poll(() => shown(page, "b")).toBe("60");
+  release();
+  await poll(() => shown(other, "b")).toBe("60");
+  await savedIs(other, "saved");
+  await poll(() => shown(page, "b")).toBe("60");
+});
 
-test(
-  "a tab that opens before the first has saved does not put an older result back",
-  needs("the course's server", hasServer),
-  async () => {
-    let release = (): void => {};
-    const released = new Promise<void>((resolve) => (release = resolve));
-    await context.route(/\.ipynb/, async (route) => {
-      if (route.request().method() === "PUT") await released;
-      await route.continue();
-    });
-    const page = await opened("01-fast", "b");
-    const other = (await open(context, server, "01-fast")).page;
-    await poll(() => shown(other, "b")).toBe("0");
-    await drag(page, [30]);
-    await poll(() => shown(page, "b")).toBe("60");
-    release();
-    await poll(() => shown(other, "b")).toBe("60");
-    await savedIs(other, "saved");
-    await poll(() => shown(page, "b")).toBe("60");
-  },
-);
-
-test(
-  "a slider stays where it is while the page learns late what ran before",
-  needs("the course's server", hasServer),
-  async () => {
-    // The server answers only when the reader has moved the slider for a while.
-    let answer = (): void => {};
-    const moved = new Promise<void>((resolve) => (answer = resolve));
-    const page = await opened("02-slow", "b");
-    await savedIs(page, "saved");
-    await page.route(/\/executions$/, async (route) => {
-      await moved;
-      await route.continue();
-    });
-    await page.reload();
-    await page.locator("html[data-live]").waitFor({ state: "attached" });
-    await slider(page).focus();
-    const seen: string[] = [];
-    for (const value of upTo(20)) {
-      await page.keyboard.press("ArrowRight");
-      await letTimePass(80);
-      seen.push(await slider(page).inputValue());
-      if (value === 12) answer();
-    }
-    expect(seen).toEqual(upTo(20).map(String));
-    await poll(() => shown(page, "b")).toBe("20");
-    expectOnce(await page.getByText(/failed after|out of date/).count()).toBe(0);
-  },
-);
+test("a slider stays where it is while the page learns late what ran before", async () => {
+  // The server answers only when the reader has moved the slider for a while.
+  let answer = (): void => {};
+  const moved = new Promise<void>((resolve) => (answer = resolve));
+  const page = await opened("02-slow", "b");
+  await savedIs(page, "saved");
+  await page.route(/\/executions$/, async (route) => {
+    await moved;
+    await route.continue();
+  });
+  await page.reload();
+  await page.locator("html[data-live]").waitFor({ state: "attached" });
+  await slider(page).focus();
+  const seen: string[] = [];
+  for (const value of upTo(20)) {
+    await page.keyboard.press("ArrowRight");
+    await letTimePass(80);
+    seen.push(await slider(page).inputValue());
+    if (value === 12) answer();
+  }
+  expect(seen).toEqual(upTo(20).map(String));
+  await poll(() => shown(page, "b")).toBe("20");
+  expectOnce(await page.getByText(/failed after|out of date/).count()).toBe(0);
+});
 
 test("a slider whose end comes nearer goes there, not back to the value in the code", async () => {
   const page = await opened("01-fast", "b");

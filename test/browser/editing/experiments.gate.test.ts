@@ -1,16 +1,13 @@
 /** A chapter shows only its lesson, an experiment in it is marked and can be taken back, and no stray key changes it. */
-import { readFileSync, rmSync } from "node:fs";
-import type { BrowserContext, Page } from "playwright-core";
-import { afterEach, beforeEach, expect, test } from "vitest";
-import { makeCourse, shown } from "../support/course";
-import { startOwnNotebook } from "../support/fixture";
+import { readFileSync } from "node:fs";
+import type { Page } from "playwright-core";
+import { expect, test } from "vitest";
 import {
   cellOf,
   chooseForCell,
   editorOf,
   expectOnce,
   kernelIs,
-  newContext,
   open,
   outputOf,
   poll,
@@ -21,56 +18,8 @@ import {
   textOf,
   type,
 } from "../support/harness";
-import { browser, course, server, useCourse } from "../support/session";
-
-const chapter = "05-two-generals";
-const printed = (text: string) => [{ output_type: "stream", name: "stdout", text }];
-const helper = (id: string) => ({ id, source: `const ${id} = 1;`, metadata: { distlab: { fold: `Define ${id}` } } });
-const cells = [
-  { id: "title", type: "markdown" as const, source: "# Two generals" },
-  helper("left"),
-  helper("right"),
-  { id: "settings", source: 'import { show } from "distlab";\n\nconst timeout = 100;' },
-  { id: "result", source: "console.log(timeout + left);", outputs: printed("101\n") },
-  { id: "long", type: "markdown" as const, source: "A paragraph.\n\n".repeat(60) },
-  { id: "last", source: "console.log(right);", outputs: printed("1\n") },
-];
-
-const question = { id: "10-cap/stale", question: "Is the read stale?", choices: ["yes", "no"] };
-/** A chapter whose helper calls a method of its argument, which may change it. */
-const withHelper = [
-  { id: "title", type: "markdown" as const, source: "# CAP" },
-  {
-    id: "store",
-    source:
-      "let key = 1;\nconst store = { read: (at: number) => at };\nconst play = (on: typeof store) => on.read(key);",
-  },
-  { id: "read", source: "console.log(key * play(store));", outputs: printed("1\n") },
-  { id: "ask", source: "", outputs: [shown({ "application/vnd.distlab.predict+json": question })] },
-  { id: "answer", type: "markdown" as const, source: "It is stale." },
-  { id: "reason", type: "markdown" as const, source: "The backup lags." },
-];
-
-let context: BrowserContext;
-
-useCourse(() =>
-  makeCourse(
-    [
-      { id: chapter, distlab: { id: chapter, title: "Two generals" }, cells },
-      { id: "10-cap", distlab: { id: "10-cap", title: "CAP" }, cells: withHelper },
-    ],
-    {},
-  ),
-);
-beforeEach(async () => {
-  course.restore();
-  rmSync(course.notebook("removed-text"), { force: true });
-  context = await newContext(browser, server);
-});
-afterEach(() => context.close());
-
-const focusedCell = (page: Page): Promise<unknown> =>
-  page.evaluate("document.activeElement.closest('[data-cell]')?.dataset.cell");
+import { course, server } from "../support/session";
+import { addBelow, cells, chapter, context, focusedCell } from "./experiments";
 
 async function savedSources(page: Page): Promise<readonly string[]> {
   await savedIs(page, "saved");
@@ -119,40 +68,6 @@ test("an edit and its results stay marked after a run and a reload, and Restore 
   await cellOf(page, "result").getByRole("button", { name: "Undo" }).click();
   await poll(notes).toEqual(["Edited · Restore", "Uses your change to the cell with timeout · Restore"]);
 });
-
-/** Adds a cell with this text, and returns its id. */
-async function addBelow(page: Page, id: string, kind: "code" | "text", source: string): Promise<string> {
-  await chooseForCell(page, id, `Add ${kind} below`);
-  await page.locator('[data-cell^="new-"] .cm-content:focus').waitFor();
-  await page.keyboard.insertText(source);
-  return String(await focusedCell(page));
-}
-
-test(
-  "a course's cell waits for an added one only if that assigns its variable, and Restore leaves it",
-  { tags: "release" },
-  async () => {
-    const { page, faults } = await open(context, server, "10-cap");
-    const mine = await addBelow(page, "store", "code", "play(store);\nwhile (true) {}");
-    await run(page, "read");
-    expectOnce(await page.locator(".edit-note, .outdated").count()).toBe(0);
-
-    await type(page, mine, "key = 2;\nwhile (true) {}");
-    await cellOf(page, "read").getByRole("button", { name: "Run", exact: true }).click();
-    await cellOf(page, "read").getByText("waits for your cell “key = 2;”").getByRole("button").click();
-    await poll(() => focusedCell(page)).toBe(mine);
-    await page.locator(".toolbar").getByRole("button", { name: "Interrupt" }).click();
-    await page.locator(".banner", { hasText: "The run was interrupted in the cell “key = 2;”." }).waitFor();
-
-    await type(page, mine, "key = 2;");
-    await run(page, "read");
-    await poll(() => page.locator(".edit-note").allTextContents()).toEqual(["Uses your cell with key"]);
-    await page.getByRole("button", { name: "Chapter actions" }).click();
-    await page.getByRole("menuitem", { name: "Restore the chapter" }).click();
-    await cellOf(page, "read").locator(".outdated").waitFor();
-    expect([await textOf(page, mine), faults]).toEqual(["key = 2;", []]);
-  },
-);
 
 test("what Restore and Delete remove can be opened from the home page after a reload", async () => {
   const { page } = await open(context, server, "10-cap");
@@ -253,35 +168,3 @@ test("no key changes a cell that is out of sight", async () => {
     await poll(order).toBe(after);
   }
 });
-
-test(
-  "a new notebook's example runs, and Run adds an import that one undo takes back",
-  { tags: "release" },
-  async () => {
-    const { page, faults } = await open(context, server, "");
-    await startOwnNotebook(page);
-    await run(page, "first");
-    await cellOf(page, "first")
-      .getByRole("group", { name: /^Player/ })
-      .waitFor();
-    const code = "console.log(inSeries(0.5, 0.5), majority(3));";
-    await type(page, "first", code);
-    await cellOf(page, "first").getByRole("button", { name: "Run", exact: true }).click();
-    await outputOf(page, "first").getByText("0.25 2").waitFor();
-    const repaired = `import { inSeries, majority } from "distlab";\n\n${code}`;
-    await poll(() => textOf(page, "first")).toBe(repaired);
-    await page.keyboard.press("ControlOrMeta+z");
-    await poll(() => textOf(page, "first")).toBe(code);
-    await type(page, "first", "console.log(typeof raft(), 2);");
-    await page.keyboard.press("Control+Enter");
-    await outputOf(page, "first").getByText("object 2").waitFor();
-    await poll(() => textOf(page, "first")).toContain("import { raft }");
-    await page.keyboard.press("ControlOrMeta+z");
-    await poll(() => textOf(page, "first")).toBe("console.log(typeof raft(), 2);");
-    await type(page, "first", "checkLineariz");
-    await page.keyboard.press("Control+Space");
-    await page.locator(".cm-tooltip-autocomplete").getByText("checkLinearizable", { exact: true }).click();
-    await poll(() => textOf(page, "first")).toBe('import { checkLinearizable } from "distlab";\n\ncheckLinearizable');
-    expect(faults).toEqual([]);
-  },
-);

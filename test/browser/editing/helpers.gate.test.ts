@@ -28,7 +28,7 @@ test("a helper's code appears at its name and in the cell's menu, and its cell s
   await poll(() => cellOf(page, "set-up").locator(".is-folded").count()).toBe(1);
 });
 
-test("the saved file of a reader's own notebook runs without a network", { tags: "release" }, async () => {
+test("the saved file of a reader's own notebook runs without a network", async () => {
   const { page } = await open(context, server, "meine Notizen");
   await type(page, "uses", "twice(50)");
   await page.getByRole("button", { name: "Chapter actions" }).click();

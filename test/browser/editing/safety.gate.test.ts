@@ -51,18 +51,6 @@ function saved(): string {
 }
 
 describe("two tabs on one chapter", () => {
-  test("bring together edits of different cells", { tags: "release" }, async () => {
-    const [left, right] = [await open(context, server, chapter), await open(context, server, chapter)];
-    await typeInto(left.page, "one", "const fromLeft = 1;");
-    await typeInto(right.page, "two", "const fromRight = 2;");
-    await savedIs(left.page, "saved");
-    await savedIs(right.page, "saved");
-    await poll(saved).toContain("fromLeft");
-    await poll(saved).toContain("fromRight");
-    await poll(() => textOf(left.page, "two")).toBe("const fromRight = 2;");
-    await poll(() => textOf(right.page, "one")).toBe("const fromLeft = 1;");
-  });
-
   test("show both versions of a cell that both changed, until one is chosen", async () => {
     const [left, right] = [await open(context, server, chapter), await open(context, server, chapter)];
     // The right tab cannot save for a while, and so does not see what the left one does.
@@ -132,36 +120,6 @@ describe("a server that is killed", () => {
     await poll(() => page.getByText("The server does not answer").count()).toBe(0);
     await run(page, "two");
     await poll(() => outputOf(page, "two").textContent()).toContain("2");
-  });
-
-  test("and a tab that is closed before it is back: the text is there on return", { tags: "release" }, async () => {
-    const { page } = await open(context, server, chapter);
-    await savedIs(page, "saved");
-    await server.kill();
-    await typeInto(page, "three", "const kept = 'in this browser';");
-    await savedIs(page, "failed");
-    await page.close();
-    await server.start();
-    expect(saved()).not.toContain("in this browser");
-    const again = await open(context, server, chapter);
-    await again.page.getByText("Unsaved text from your last visit").first().waitFor();
-    await poll(() => textOf(again.page, "three")).toBe("const kept = 'in this browser';");
-    await poll(saved).toContain("in this browser");
-  });
-
-  test("in the middle of a word: what was typed up to a reload is there", { tags: "release" }, async () => {
-    const { page } = await open(context, server, chapter);
-    await savedIs(page, "saved");
-    await page.route("**/api/contents/**", async (route) => {
-      if (route.request().method() === "PUT") await route.abort();
-      else await route.continue();
-    });
-    await editorOf(page, "one").click();
-    await page.keyboard.press("ControlOrMeta+End");
-    await page.keyboard.type("\nhalf a wo");
-    await page.reload();
-    await cellOf(page, "one").waitFor();
-    await poll(() => textOf(page, "one")).toContain("half a wo");
   });
 });
 

@@ -1,80 +1,13 @@
 /** The picture of a service in a cell, on a projector, on a phone and in the workbench. PICTURES names a folder for screenshots. */
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { servicePlayer } from "distlab";
-import type { BrowserContextOptions, Locator, Page } from "playwright-core";
+import type { Locator } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
-import { serviceScenarios } from "../../support/service-scenarios";
-import { clickThrough } from "../support/clicker";
-import { copyOfTheCourse, notebookOf, shown } from "../support/course";
-import { cellOf, expectOnce, newContext, open, poll, run, scrollTo, type } from "../support/harness";
-import { browser, course, server, useCourse } from "../support/session";
-import { inMotion } from "../support/player-parts";
-
-const [chapter, briefs] = ["05-two-generals", "28-design-a-service"];
-const first = "01-why-distribute";
-const [shop, day] = serviceScenarios.calm;
-const designFor = (size: string): string => `const design = { parts: { machine: { size: "${size}" } } } as const;`;
-const sourceFor = (scene: string, design = JSON.stringify(shop)): string =>
-  `import { servicePlayer, show, slider } from "distlab";\nshow(servicePlayer(${design}, ${scene}));`;
-
-useCourse(
-  () => {
-    const folder = copyOfTheCourse("committed", [first, chapter, briefs]);
-    const compared = servicePlayer(...serviceScenarios.cache, { before: serviceScenarios.uncached[0] });
-    const damaged = { "application/vnd.distlab.service+json": { version: 1, model: "{}" }, "text/plain": "as text" };
-    const stored = JSON.parse(
-      readFileSync(new URL("../../support/service-outputs-0.4.0.json", import.meta.url), "utf8"),
-    );
-    const cells = [
-      { id: "compared", source: "// stored", outputs: [shown(compared.toMimeBundle())] },
-      { id: "shop", source: sourceFor(JSON.stringify(day)), outputs: [shown(servicePlayer(shop, day).toMimeBundle())] },
-      { id: "load", source: sourceFor("{ requests: { view: { perSecond: slider(50, { min: 10, max: 150 }) } } }") },
-      { id: "design", source: designFor("small") },
-      {
-        id: "follows",
-        source: sourceFor(JSON.stringify(day), "design"),
-        outputs: [shown(servicePlayer(shop, day).toMimeBundle())],
-      },
-      {
-        id: "old",
-        source: "// stored",
-        outputs: [shown({ "application/vnd.distlab.service+json": stored["replica-run"] })],
-      },
-      { id: "damaged", source: "// stored", outputs: [shown(damaged)] },
-    ];
-    writeFileSync(folder.notebook(chapter), JSON.stringify(notebookOf({ id: chapter, cells })));
-    return folder;
-  },
-  { graded: true },
-);
-
-async function visit(id: string, options: BrowserContextOptions = {}): Promise<Page> {
-  const context = await newContext(browser, server, {
-    viewport: { width: 1280, height: 720 },
-    ...inMotion,
-    ...options,
-  });
-  const { page, faults } = await open(context, server, id);
-  onTestFinished(async () => {
-    await context.close();
-    expect(faults).toEqual([]);
-  });
-  return page;
-}
-
-async function viewIn(page: Page, cell: string): Promise<Locator> {
-  await scrollTo(cellOf(page, cell));
-  await cellOf(page, cell).locator(".service-view").waitFor();
-  return cellOf(page, cell).locator(".service-view");
-}
+import { cellOf, expectOnce, newContext, poll, run, type } from "../support/harness";
+import { browser, course, server } from "../support/session";
+import { briefs, chapter, designFor, picture, press, viewIn, visit } from "./service";
 
 const says = (view: Locator, hasText: RegExp) => view.locator(".service-sentence", { hasText }).waitFor();
-const press = (view: Locator, name: string | RegExp) => view.getByRole("button", { name, exact: true }).click();
-
-async function picture(page: Page, name: string): Promise<void> {
-  if (process.env["PICTURES"]) await page.screenshot({ path: join(process.env["PICTURES"], `${name}.png`) });
-}
 
 test("a reader steps through a run, crashes and restarts a machine, and raises the load", async () => {
   const page = await visit(chapter);
@@ -159,70 +92,25 @@ test("the first page shows its servers while the demo's code is still loading", 
   await page.unrouteAll({ behavior: "ignoreErrors" });
 });
 
-test(
-  "a small shop that passes is shown at work, with its cost and the way back to chapter 01",
-  { tags: "release" },
-  async () => {
-    const id = `${briefs}/small-shop`;
-    writeFileSync(course.exercise(id), readFileSync(join(course.path, "solutions", `${id}.ts`)));
-    const page = await visit(first);
-    await scrollTo(page.locator(".lab-offers").first());
-    await page.locator(`.lab-offers a[href*="${briefs}"]`).click();
-    await page.locator('a[href$="workbench-small-shop"]').press("Enter");
-    const bench = page.getByRole("main", { name: "Workbench" });
-    await press(bench, "Check");
-    await poll(() => bench.locator(".design-passed").innerText()).toMatch(
-      /costs €\d+ a month, exactly par[^]*Next chapter/,
-    );
-    await bench.locator('.service-diagram [data-dots="done"]').waitFor();
-    await bench.getByRole("button", { name: "Play" }).waitFor();
-    expectOnce(await bench.locator(".service-diagram").textContent()).not.toContain("down");
-    await poll(() => bench.locator(".service-legend").textContent()).toMatch(/% busy, capacity \d+/);
-    await picture(page, "small-shop");
-    await poll(() => bench.getByRole("link", { name: /Back to chapter/ }).getAttribute("href")).toContain(first);
-  },
-);
-
-test(
-  "the workbench shows a brief's targets, calls and prices, and after a pass another design",
-  { tags: "release" },
-  async () => {
-    const solution = readFileSync(join(course.path, "solutions", briefs, "sale.ts"), "utf8");
-    // Otherwise the label would be read while the picture plays its way into the first stop.
-    const page = await visit(briefs, { reducedMotion: "reduce" });
-    await page.getByRole("link", { name: "Open the workbench" }).nth(1).press("Enter");
-    const bench = page.getByRole("main", { name: "Workbench" });
-    await poll(() => bench.locator(".price-list").innerText()).toContain("€760");
-    await press(bench, "Check");
-    const calls = bench.locator(".step-line", { hasText: "db.read" });
-    const label = await calls.getAttribute("data-label");
-    expect(label).toMatch(/^[\d,]+ per second/);
-    await poll(() => bench.locator(".service-figures").innerText()).toMatch(/✗[^]*goal: /);
-    await picture(page, "missed");
-    await bench.getByRole("slider").press("End");
-    await poll(() => calls.getAttribute("data-label")).not.toBe(label);
-    await bench.locator(".cm-content").first().press("ControlOrMeta+a");
-    await page.keyboard.insertText(solution);
-    await press(bench, "Check");
-    await bench.getByRole("heading", { name: "Another design that passes" }).waitFor();
-    expectOnce(await bench.locator(".service-figures").innerText()).not.toContain("✗");
-    await picture(page, "passed");
-  },
-);
-
-test("a clicker shows every stop whole, in letters for a room", { tags: "release" }, async () => {
-  const page = await visit(chapter);
-  await page.goto(`${server.origin}/${chapter}.html?present#cell-compared`);
-  const { texts, letters } = await clickThrough(page, 1, process.env["PICTURES"], "Over the whole");
-  expect(texts.join("\n")).toMatch(/Before: [^]*Now with [^]*crashes[^]*is back/);
-  expect(letters["compared service-view 1"]).toBeGreaterThanOrEqual(18);
-});
-
-test("a phone gets the drawing at full size, within its width", { tags: "release" }, async () => {
-  const page = await visit(chapter, { viewport: { width: 390, height: 844 }, colorScheme: "dark" });
-  const diagram = (await viewIn(page, "compared")).locator(".service-diagram");
-  const { x, width } = (await diagram.boundingBox())!;
-  expect(x + width).toBeLessThan(390);
-  expect(width).toBeCloseTo(Number(await diagram.getAttribute("width")), 0);
-  await picture(page, "phone");
+test("the workbench shows a brief's targets, calls and prices, and after a pass another design", async () => {
+  const solution = readFileSync(join(course.path, "solutions", briefs, "sale.ts"), "utf8");
+  // Otherwise the label would be read while the picture plays its way into the first stop.
+  const page = await visit(briefs, { reducedMotion: "reduce" });
+  await page.getByRole("link", { name: "Open the workbench" }).nth(1).press("Enter");
+  const bench = page.getByRole("main", { name: "Workbench" });
+  await poll(() => bench.locator(".price-list").innerText()).toContain("€760");
+  await press(bench, "Check");
+  const calls = bench.locator(".step-line", { hasText: "db.read" });
+  const label = await calls.getAttribute("data-label");
+  expect(label).toMatch(/^[\d,]+ per second/);
+  await poll(() => bench.locator(".service-figures").innerText()).toMatch(/✗[^]*goal: /);
+  await picture(page, "missed");
+  await bench.getByRole("slider").press("End");
+  await poll(() => calls.getAttribute("data-label")).not.toBe(label);
+  await bench.locator(".cm-content").first().press("ControlOrMeta+a");
+  await page.keyboard.insertText(solution);
+  await press(bench, "Check");
+  await bench.getByRole("heading", { name: "Another design that passes" }).waitFor();
+  expectOnce(await bench.locator(".service-figures").innerText()).not.toContain("✗");
+  await picture(page, "passed");
 });

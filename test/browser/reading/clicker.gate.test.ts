@@ -80,7 +80,7 @@ test("the room sees each picture and the open code whole, and each answer one pr
   }
 });
 
-test("the walk notices a picture that is cut off or covered", { tags: "release" }, async () => {
+test("the walk notices a picture that is cut off or covered", async () => {
   const page = await present("title");
   await page.addStyleTag({
     content: ".output { zoom: 1 !important } .cell-editor { position: relative; z-index: -1 }",

@@ -3,7 +3,6 @@ import type { Locator, Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
 import { copyOfTheCourse, withSampleChapters } from "../support/course";
 import { cellOf, expectOnce, letTimePass, newContext, open, poll, scrollTo, exerciseIn } from "../support/harness";
-import { keepsWork } from "../support/place";
 import { chooseFromMenu, momentOf, inMotion } from "../support/player-parts";
 import { browser, server, useCourse } from "../support/session";
 
@@ -151,22 +150,20 @@ test("the search finds a word in the text, shows its sentence, and goes to its p
   expect(faults).toEqual([]);
 });
 
-if (keepsWork) {
-  test("a notebook needs no title, gets a number if its title is taken, and can be deleted and brought back", async () => {
-    const list = page.getByRole("region", { name: "Your notebooks" });
-    for (const title of ["My notebook", "My notebook 2"]) {
-      await page.goto(`${server.origin}/index.html#/`);
-      await button(list, "New notebook").click();
-      await page.getByRole("heading", { name: title, exact: true }).waitFor();
-    }
+test("a notebook needs no title, gets a number if its title is taken, and can be deleted and brought back", async () => {
+  const list = page.getByRole("region", { name: "Your notebooks" });
+  for (const title of ["My notebook", "My notebook 2"]) {
     await page.goto(`${server.origin}/index.html#/`);
-    await list
-      .getByRole("button", { name: /^Delete/ })
-      .first()
-      .dblclick({ delay: 90 });
-    await button(list, "Undo").waitFor();
-    await poll(() => list.getByRole("link").count()).toBe(1);
-    await button(list, "Undo").click();
-    await poll(() => list.getByRole("link").count()).toBe(2);
-  });
-}
+    await button(list, "New notebook").click();
+    await page.getByRole("heading", { name: title, exact: true }).waitFor();
+  }
+  await page.goto(`${server.origin}/index.html#/`);
+  await list
+    .getByRole("button", { name: /^Delete/ })
+    .first()
+    .dblclick({ delay: 90 });
+  await button(list, "Undo").waitFor();
+  await poll(() => list.getByRole("link").count()).toBe(1);
+  await button(list, "Undo").click();
+  await poll(() => list.getByRole("link").count()).toBe(2);
+});

@@ -1,6 +1,6 @@
 /** What a new reader does in the first evening, at the pace of a person: types, hesitates, clicks twice, deletes by mistake. */
 import type { Locator, Page } from "playwright-core";
-import { describe, expect, test } from "vitest";
+import { describe, test } from "vitest";
 import { fixtureCourse, startOwnNotebook } from "../support/fixture";
 import {
   cellOf,
@@ -16,9 +16,7 @@ import {
   type as typeInto,
   exerciseIn,
 } from "../support/harness";
-import { keepsWork } from "../support/place";
 import { context, server, useCourse, useNewReader } from "../support/session";
-import { needs } from "../../support/needs";
 
 const chapter = "14-raft-election";
 const exercise = "14-raft-election/request-vote";
@@ -142,7 +140,7 @@ describe("what one key takes away can be had back with a click", () => {
   test.each([
     ["x", "x"],
     ["d d", "d", "d"],
-  ])("%s", needs("the browser's storage", keepsWork), async (_, ...keys) => {
+  ])("%s", async (_, ...keys) => {
     const { page } = await open(context, server, "");
     await startOwnNotebook(page);
     await cellOf(page, "title").focus();
@@ -163,18 +161,4 @@ describe("what one key takes away can be had back with a click", () => {
     await poll(() => outputOf(page, "first").count()).toBe(1);
     await poll(() => outputOf(page, "first").innerText()).toContain("C");
   });
-});
-
-test("Back returns to where a link in the outline was clicked, then leaves the chapter", async () => {
-  const { page } = await open(context, server, chapter);
-  const links = page.getByRole("navigation", { name: "On this page" }).first();
-  const top = (): Promise<unknown> => page.evaluate("Math.round(scrollY)");
-  await links.getByRole("link", { name: "Your turn" }).click();
-  await poll(top).not.toBe(0);
-  const below = await top();
-  await page.goBack();
-  await poll(top).toBe(0);
-  expect(page.url()).toContain(chapter);
-  await page.goForward();
-  await poll(async () => Math.abs(Number(await top()) - Number(below)) < 5).toBe(true);
 });

@@ -17,9 +17,7 @@ import {
   textOf,
   type as typeInto,
 } from "../support/harness";
-import { hasServer, keepsWork } from "../support/place";
 import { browser, course, server, useCourse } from "../support/session";
-import { needs } from "../../support/needs";
 import { flush } from "../support/idle";
 
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
@@ -112,35 +110,29 @@ test("a cell, a section and the chapter go back to the course's text, and forth 
   await poll(() => textOf(desk, "first")).toBe("const first = 'new';");
 });
 
-if (keepsWork) {
-  test("a restored cell comes with the result that belongs to it, also after a reload", async () => {
-    const desk = await page(chapter);
-    await typeInto(desk, "third", "missing();");
-    await run(desk, "third");
-    await savedIs(desk, "saved");
-    await desk.reload();
-    await desk.locator("html[data-live]").waitFor({ state: "attached" });
-    await cellOf(desk, "third").getByTitle("Cell actions").click();
-    await desk.getByRole("menuitem", { name: "Restore this cell" }).click();
-    await poll(() => outputOf(desk, "third").innerText()).toContain("3");
-    await flush(desk);
-    expectOnce(await desk.locator(".outdated").count()).toBe(0);
-  });
-}
+test("a restored cell comes with the result that belongs to it, also after a reload", async () => {
+  const desk = await page(chapter);
+  await typeInto(desk, "third", "missing();");
+  await run(desk, "third");
+  await savedIs(desk, "saved");
+  await desk.reload();
+  await desk.locator("html[data-live]").waitFor({ state: "attached" });
+  await cellOf(desk, "third").getByTitle("Cell actions").click();
+  await desk.getByRole("menuitem", { name: "Restore this cell" }).click();
+  await poll(() => outputOf(desk, "third").innerText()).toContain("3");
+  await flush(desk);
+  expectOnce(await desk.locator(".outdated").count()).toBe(0);
+});
 
 // On a site nobody puts files into the folder.
-test(
-  "a notebook whose name has signs of its own opens, and no other",
-  needs("the course's server", hasServer),
-  async () => {
-    const name = "What is 50 %25 of #3?";
-    const source = { cells: [], metadata: {}, nbformat: 4, nbformat_minor: 5 };
-    const cell = { cell_type: "markdown", id: "title", metadata: {}, source: "# A strange name" };
-    writeFileSync(course.notebook(name), JSON.stringify({ ...source, cells: [cell] }));
-    const home = await page("");
-    await home.getByRole("main").getByRole("link", { name: "A strange name" }).click();
-    await home.getByRole("heading", { name: "A strange name" }).waitFor();
-    await home.reload();
-    await home.getByRole("heading", { name: "A strange name" }).waitFor();
-  },
-);
+test("a notebook whose name has signs of its own opens, and no other", async () => {
+  const name = "What is 50 %25 of #3?";
+  const source = { cells: [], metadata: {}, nbformat: 4, nbformat_minor: 5 };
+  const cell = { cell_type: "markdown", id: "title", metadata: {}, source: "# A strange name" };
+  writeFileSync(course.notebook(name), JSON.stringify({ ...source, cells: [cell] }));
+  const home = await page("");
+  await home.getByRole("main").getByRole("link", { name: "A strange name" }).click();
+  await home.getByRole("heading", { name: "A strange name" }).waitFor();
+  await home.reload();
+  await home.getByRole("heading", { name: "A strange name" }).waitFor();
+});

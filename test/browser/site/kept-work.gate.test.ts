@@ -84,27 +84,21 @@ test("on a full disk the page says that an answer is not saved, and the text sta
   await poll(() => exerciseOn(page).locator(".cm-content, .still-code").first().textContent()).toContain("// mine");
 });
 
-test(
-  "where the browser deletes work after a week, the home page reminds the reader of the file, and a phone sends it",
-  { tags: "release" },
-  async () => {
-    const context = await newReader({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
-    await context.addInitScript(`
+test("where the browser deletes work after a week, the home page reminds the reader of the file, and a phone sends it", async () => {
+  const context = await newReader({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
+  await context.addInitScript(`
     Object.defineProperty(navigator, "vendor", { get: () => "Apple Computer, Inc." });
     navigator.canShare = () => true;
     navigator.share = async ({ files }) => { globalThis.shared = files[0].name; };`);
-    const page = await openExercise(context);
-    await write(page, "// mine\n");
-    await saved(page).waitFor();
-    await page.goto(server.address);
-    const reminder = page
-      .getByRole("note")
-      .filter({ hasText: "if you use it on seven days without visiting this site" });
-    await reminder.waitFor();
-    if (pictures !== undefined) await page.screenshot({ path: `${pictures}/reminder.png`, fullPage: true });
-    await reminder.getByRole("button").click();
-    await poll(() => page.evaluate("globalThis.shared")).toBe("distlab-work.json.txt");
-    await poll(() => reminder.count()).toBe(0);
-    await page.getByRole("button", { name: "Send the file" }).waitFor();
-  },
-);
+  const page = await openExercise(context);
+  await write(page, "// mine\n");
+  await saved(page).waitFor();
+  await page.goto(server.address);
+  const reminder = page.getByRole("note").filter({ hasText: "if you use it on seven days without visiting this site" });
+  await reminder.waitFor();
+  if (pictures !== undefined) await page.screenshot({ path: `${pictures}/reminder.png`, fullPage: true });
+  await reminder.getByRole("button").click();
+  await poll(() => page.evaluate("globalThis.shared")).toBe("distlab-work.json.txt");
+  await poll(() => reminder.count()).toBe(0);
+  await page.getByRole("button", { name: "Send the file" }).waitFor();
+});

@@ -2,10 +2,8 @@
  * A site whose browser gets only a part of it: the connection drops, an extension stops a file, or the browser is too old
  * to read one. The page says so, whichever part it is, and goes on where it can.
  */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import type { BrowserContext, Page, Route } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import type { Route } from "playwright-core";
+import { beforeEach, describe, expect, test } from "vitest";
 import {
   cellOf,
   editorOf,
@@ -18,31 +16,8 @@ import {
   type as typeInto,
 } from "../support/harness";
 import { allowPageError } from "../support/page-errors";
-import { sharedSite } from "../support/shared-site";
-import { serveFolder, type StaticServer } from "../support/static-server";
-import { browser, useBrowser } from "../support/session";
-
-let server: StaticServer;
-let context: BrowserContext;
-let page: Page;
-
-useBrowser();
-beforeAll(async () => {
-  server = await serveFolder(await sharedSite(), "/course/");
-});
-afterAll(async () => {
-  await server?.close();
-});
-beforeEach(async () => {
-  // What a browser has kept of an earlier visit would take the place of the missing part.
-  context = await browser.newContext({ viewport: { width: 1280, height: 900 }, serviceWorkers: "block" });
-  page = await context.newPage();
-});
-afterEach(() => context.close());
-
-const message = (): Promise<string> => page.locator(".stuck").innerText();
+import { context, isLive, message, page, server, stops } from "./missing-parts";
 const banner = (): Promise<string> => page.locator(".banner").filter({ hasText: "Code cannot run" }).innerText();
-const isLive = (): Promise<void> => page.locator("html[data-live]").waitFor({ state: "attached" });
 
 /** What a reader does in the first minute: runs a cell, edits it, and searches. */
 async function use(): Promise<void> {
@@ -132,8 +107,6 @@ test("the text stays in place when a player above it loads", async () => {
   expect(Math.abs((await bottom()) - before)).toBeLessThan(2);
 });
 
-const stops = (route: Route): Promise<void> => route.abort("blockedbyclient");
-
 describe("an extension stops a part of the page", () => {
   beforeEach(() => allowPageError(/Failed to fetch dynamically imported module/));
 
@@ -146,14 +119,6 @@ describe("an extension stops a part of the page", () => {
     await page.getByRole("button", { name: "Reload the page" }).click();
     await isLive();
     await use();
-  });
-
-  test("the search", async () => {
-    await page.route(/\/parts\/search-dialog-\w+\.js/, stops);
-    await page.goto(`${server.address}05-two-generals.html`);
-    await isLive();
-    await page.keyboard.press("/");
-    expectOnce(await message()).toContain("ad blocker");
   });
 
   test("the kernel's program: the page does not speak of a missing connection", async () => {
@@ -200,24 +165,4 @@ test("a browser without WebAssembly says that PostgreSQL needs it, and the chapt
   expect(said).toContain("This browser does not allow WebAssembly, which PostgreSQL needs.");
   expect(said).toContain("true");
   expect(said).not.toContain("npm install");
-});
-
-test("the manual names the browsers that the page is built for", () => {
-  const root = join(import.meta.dirname, "../../..");
-  const { chrome, firefox, safari } = JSON.parse(readFileSync(join(root, "app/site/browsers.json"), "utf8"));
-  const manual = readFileSync(join(root, "docs/site.md"), "utf8").replaceAll(/\s+/g, " ");
-  expect(manual).toContain(`Chrome or Edge ${chrome}, Firefox ${firefox}, Safari ${safari}`);
-});
-
-test("a download that fails just after Back loads the page again, as Safari needs", { tags: "sample" }, async () => {
-  await page.goto(`${server.address}05-two-generals.html`);
-  await isLive();
-  const failure = `{ promise: Promise.resolve(), reason: new TypeError("Importing a module script failed.") }`;
-  await Promise.all([
-    page.waitForEvent("load"),
-    page.evaluate(`dispatchEvent(new PageTransitionEvent("pageshow", { persisted: true }));
-      dispatchEvent(new PromiseRejectionEvent("unhandledrejection", ${failure}));`),
-  ]);
-  await isLive();
-  expectOnce(await page.locator(".stuck").count()).toBe(0);
 });

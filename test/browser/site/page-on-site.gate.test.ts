@@ -6,7 +6,6 @@ import type { BrowserContext } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 import {
   cellOf,
-  editorOf,
   expectOnce,
   newContext,
   open,
@@ -15,7 +14,6 @@ import {
   run,
   savedIs,
   scrollTo,
-  textOf,
   type as typeInto,
 } from "../support/harness";
 import { sharedSite } from "../support/shared-site";
@@ -39,7 +37,7 @@ beforeEach(async () => {
 });
 afterEach(() => context.close());
 
-test("a result follows its slider", { tags: "release" }, async () => {
+test("a result follows its slider", async () => {
   const { page, faults } = await open(context, site, "05-two-generals");
   await run(page, "bad-day");
   const before = await outputOf(page, "bad-day").innerHTML();
@@ -51,24 +49,6 @@ test("a result follows its slider", { tags: "release" }, async () => {
     .click();
   expect(faults).toEqual([]);
 });
-
-test(
-  "a change marks what depends on it, and the cell goes back to the course's text",
-  { tags: "release" },
-  async () => {
-    const { page } = await open(context, site, "05-two-generals");
-    // The cell that came with the page is no editor yet.
-    await editorOf(page, "same-state").click();
-    await poll(() => textOf(page, "same-state")).toContain("loseRequest");
-    const original = await textOf(page, "same-state");
-    await typeInto(page, "same-state", `${original}\nconst loseReply = 1;`);
-    await page.locator(".outdated").first().waitFor();
-    await cellOf(page, "same-state").getByTitle("Cell actions").click();
-    await page.getByRole("menuitem", { name: "Restore this cell" }).click();
-    await poll(() => textOf(page, "same-state")).toBe(original);
-    await poll(() => page.locator(".outdated").count()).toBe(0);
-  },
-);
 
 test("a prediction uncovers the result, and is there after a reload", async () => {
   const { page } = await open(context, site, "05-two-generals", "held back");

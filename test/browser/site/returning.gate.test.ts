@@ -6,7 +6,6 @@ import { extname, join } from "node:path";
 import type { BrowserContext, Page } from "playwright-core";
 import { onTestFinished, test } from "vitest";
 import { exercise, first, second, smallCourse } from "../../programs/site/small-course";
-import { sampledIf } from "../../support/sample";
 import { expectOnce, poll, savedIs, textOf, type as typeInto } from "../support/harness";
 import { allowPageError } from "../support/page-errors";
 import { browser, useBrowser } from "../support/session";
@@ -16,10 +15,11 @@ useBrowser();
 const types: Readonly<Record<string, string>> = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css" };
 const dayMs = 86_400_000;
 
-/** @param hasWorker false for a host without HTTPS, where a browser offers no service worker */
-async function classOf(hasWorker: boolean) {
-  const { root, type } = smallCourse();
-  const site = join(root, "site");
+/**
+ * A host of the folder `site`, and a browser that visits it.
+ * @param hasWorker false for a host without HTTPS, where a browser offers no service worker
+ */
+async function hostOf(site: string, hasWorker: boolean) {
   const now = Date.now();
   let writtenAt = 0;
   const server = createServer((request, response) => {
@@ -41,14 +41,7 @@ async function classOf(hasWorker: boolean) {
     server.close();
   });
   return {
-    root,
-    async publish(daysAgo: number, publish: string, ...flags: string[]): Promise<void> {
-      const weeks = [
-        { title: "Locks", read: [first], publish: "chapters" },
-        { title: "Retries", handIn: [exercise], publish },
-      ];
-      writeFileSync(join(root, "course.json"), JSON.stringify({ title: "CS 417", leaveOut: "others", weeks }));
-      expectOnce(await type("site", "--out", "site", ...flags)).toMatchObject({ exitCode: 0 });
+    dateFiles(daysAgo: number): void {
       writtenAt = Math.floor((now - daysAgo * dayMs) / 1000) * 1000;
     },
     async visit(name: string): Promise<Page> {
@@ -59,32 +52,55 @@ async function classOf(hasWorker: boolean) {
   };
 }
 
-async function expectNewWeek(hasWorker: boolean, daysAgo: number): Promise<void> {
-  const { publish, visit } = await classOf(hasWorker);
-  await publish(7, "nothing");
-  const [home, placeholder] = [await visit("index.html"), await visit(`${second}.html`)];
-  for (const page of [home, placeholder]) await page.getByText("not published yet").first().waitFor();
-  if (hasWorker) await poll(() => home.evaluate("navigator.serviceWorker.controller !== null")).toBe(true);
-  for (const page of [home, placeholder]) await page.close();
-
-  await publish(daysAgo, "chapters");
-  const page = await visit("index.html");
-  await page.locator(`main a[href^="${second}.html"]`).first().click();
-  await page.getByRole("heading", { name: "Two generals" }).waitFor();
-  await page.locator("html[data-live]").waitFor();
+function newClass() {
+  const { root, type } = smallCourse();
+  return {
+    root,
+    site: join(root, "site"),
+    async publish(publish: string): Promise<void> {
+      const weeks = [
+        { title: "Locks", read: [first], publish: "chapters" },
+        { title: "Retries", handIn: [exercise], publish },
+      ];
+      writeFileSync(join(root, "course.json"), JSON.stringify({ title: "CS 417", leaveOut: "others", weeks }));
+      expectOnce(await type("site", "--out", "site")).toMatchObject({ exitCode: 0 });
+    },
+  };
 }
 
-// A copy that keeps the dates of files, or a restored backup, makes the host answer "not modified".
-for (const daysAgo of [0, 7])
-  for (const hasWorker of [true, false]) {
-    const title = `a returning learner gets the new week: ${JSON.stringify({ hasWorker, daysAgo })}`;
-    // The gate has one case with a worker and old dates, and one with neither.
-    test(title, sampledIf(daysAgo === (hasWorker ? 7 : 0)), () => expectNewWeek(hasWorker, daysAgo));
+test("a returning learner gets the new week, with and without a service worker, whatever the dates of the files", async () => {
+  const { site, publish } = newClass();
+  await publish("nothing");
+  // A copy that keeps the dates of files, or a restored backup, makes the host answer "not modified".
+  const variants = [0, 7].flatMap((daysAgo) => [true, false].map((hasWorker) => ({ daysAgo, hasWorker })));
+  const hosts = await Promise.all(
+    variants.map(async ({ daysAgo, hasWorker }) => {
+      const host = await hostOf(site, hasWorker);
+      host.dateFiles(7);
+      const [home, placeholder] = [await host.visit("index.html"), await host.visit(`${second}.html`)];
+      for (const page of [home, placeholder]) await page.getByText("not published yet").first().waitFor();
+      if (hasWorker) await poll(() => home.evaluate("navigator.serviceWorker.controller !== null")).toBe(true);
+      for (const page of [home, placeholder]) await page.close();
+      return { ...host, daysAgo };
+    }),
+  );
+
+  await publish("chapters");
+  for (const { dateFiles, daysAgo, visit } of hosts) {
+    dateFiles(daysAgo);
+    const page = await visit("index.html");
+    await page.locator(`main a[href^="${second}.html"]`).first().click();
+    await page.getByRole("heading", { name: "Two generals" }).waitFor();
+    await page.locator("html[data-live]").waitFor();
+    await page.close();
   }
+});
 
 test("an open tab goes on with the new files, and reloads with its edit if the chapter's own are gone", async () => {
-  const { root, publish, visit } = await classOf(false);
-  await publish(7, "chapters");
+  const { root, site, publish } = newClass();
+  const { dateFiles, visit } = await hostOf(site, false);
+  await publish("chapters");
+  dateFiles(7);
   const page = await visit(`${second}.html`);
   await page.locator("html[data-live]").waitFor();
   await typeInto(page, "sum", '"mine"');
@@ -93,7 +109,8 @@ test("an open tab goes on with the new files, and reloads with its edit if the c
 
   const chapter = join(root, `notebooks/${first}.ipynb`);
   writeFileSync(chapter, readFileSync(chapter, "utf8").replace("# Locks", "# Locks\\n\\n## Zebras at dawn"));
-  await publish(0, "chapters");
+  await publish("chapters");
+  dateFiles(0);
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Search" }).first().click();
   await page.keyboard.type("zebras");
@@ -103,7 +120,7 @@ test("an open tab goes on with the new files, and reloads with its edit if the c
 
   // As after an update of the course, whose scripts have other names.
   await typeInto(page, "sum", '"mine, too"');
-  await publish(0, "solutions");
+  await publish("solutions");
   allowPageError(/gone-AAAAAAAA/);
   await page.evaluate('void import("./parts/gone-AAAAAAAA.js")');
   await poll(() => page.evaluate("globalThis.isFirstLoad").catch(() => true)).toBeUndefined();

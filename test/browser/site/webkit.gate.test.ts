@@ -1,83 +1,8 @@
 /** A small site in Safari's engine: links, an edit, an error, a check and a reload. */
-import { cpSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
-import { courseId } from "../../../app/site/formats";
-import { makeCourse, type CourseFolder } from "../support/course";
-import { SiteServer } from "../support/site-server";
-import { Tab } from "../support/tab";
-import { waitLimitMs } from "../support/idle";
-
-const repository = join(import.meta.dirname, "../../..");
-const chapters = ["05-two-generals", "06-failure-detection"] as const;
-const exercise = `${chapters[0]}/idempotent-receiver`;
-const [cell, answer] = ["[data-cell=code]", "[data-exercise]"];
-
-let course: CourseFolder;
-let site: SiteServer;
-let tab: Tab;
-
-beforeAll(async () => {
-  const check = { id: "check", source: `import { check } from "distlab";\nawait check("${exercise}");` };
-  const sources = chapters.map((id, index) => ({
-    id,
-    distlab: { title: id, exercises: index === 0 ? [exercise] : [] },
-    cells: [
-      {
-        id: "title",
-        type: "markdown" as const,
-        source: `# ${id}\n\n[The other chapter](${chapters[1 - index]}.ipynb)`,
-      },
-      { id: "code", source: "1 + 1;" },
-      ...(index === 0 ? [check] : []),
-    ],
-  }));
-  course = makeCourse(sources, { [exercise]: readFileSync(join(repository, `test/exercises/${exercise}.ts`), "utf8") });
-  for (const path of [`test/exercises/${exercise}.checks.ts`, `solutions/${exercise}.ts`])
-    cpSync(join(repository, path), join(course.path, path));
-  tab = await Tab.create("WebKit");
-  site = new SiteServer(course, false, tab.withRemote);
-  await site.start();
-  await tab.start(`${site.origin}/${chapters[0]}.html`);
-  await isOpen(chapters[0]);
-});
-afterAll(async () => {
-  await tab?.close();
-  await site?.close();
-  course?.remove();
-});
-
-const isOpen = (chapter: string): Promise<void> =>
-  tab.until(`location.href.includes("${chapter}") && $("html[data-live] ${cell} [contenteditable=true]")`);
-
-/** Runs code that has the reader's stored `files`, and ends by calling `done`. */
-const withStorage = (code: string): string => `new Promise((done) => {
-  indexedDB.open("distlab:${courseId}").onsuccess = ({ target }) => {
-    const files = target.result.transaction("files", "readwrite").objectStore("files");
-    target.result.close();
-    ${code}
-  };
-})`;
-
-async function isStored(text: string): Promise<void> {
-  const holdsText = withStorage(
-    `files.getAll().onsuccess = ({ target }) => done(JSON.stringify(target.result).includes("${text}"))`,
-  );
-  await expect.poll(() => tab.evaluate(holdsText), { timeout: waitLimitMs, interval: 300 }).toBe(true);
-}
-
-/** A page reads its storage when it gets the focus, so this one is likely to be left in the middle of a transaction. */
-async function followLinks(count: number): Promise<void> {
-  for (let link = 1; link <= count; link++) {
-    await tab.navigate(`[
-      setInterval(() => dispatchEvent(new Event("focus")), 1),
-      setTimeout(() => location.assign($("[data-cell=title] p a").href), 300),
-    ]`);
-    await isOpen(chapters[link % 2]!);
-    await tab.write(cell, `// link ${link} of ${count}`);
-    await isStored(`link ${link} of ${count}`);
-  }
-}
+import { expect, test } from "vitest";
+import { answer, cell, exercise, followLinks, isStored, repository, tab } from "./webkit";
 
 test("links are followed, an error has its line, an answer is checked, and a reload keeps all", async () => {
   await followLinks(2);
@@ -96,18 +21,4 @@ test("links are followed, an error has its line, an answer is checked, and a rel
   await tab.shows(cell, "function corner");
   await tab.until(`($("[data-cell=check]").scrollIntoView(), $("${answer} .points.is-full"))`);
   await isStored("// my answer");
-});
-
-test("none of ten links freezes the storage", { tags: "release" }, () => followLinks(10));
-
-test("a save that does not end says so, until it does", { tags: "release" }, async () => {
-  await tab.evaluate(
-    withStorage("const hold = () => window.isReleased || (files.count().onsuccess = hold); hold(); done();"),
-  );
-  await tab.write(cell, "// held up");
-  await tab.shows(".stalled-storage", "Your work is not being saved");
-  await tab.shows("[data-save]", "Not saved");
-  await tab.evaluate("window.isReleased = true");
-  await tab.until(`$("[data-save=saved]") && !$(".stalled-storage")`);
-  await isStored("held up");
 });

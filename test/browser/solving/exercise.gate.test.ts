@@ -3,8 +3,7 @@ import { writeFileSync } from "node:fs";
 import type { Locator, Page } from "playwright-core";
 import { describe, test } from "vitest";
 import { fixtureCourse, stub } from "../support/fixture";
-import { cellOf, ended, expectOnce, open, outputOf, poll, type TestServer, exerciseIn } from "../support/harness";
-import { keepsWork, hasServer } from "../support/place";
+import { cellOf, ended, expectOnce, open, outputOf, poll, exerciseIn } from "../support/harness";
 import { context, course, server, useCourse, useNewReader } from "../support/session";
 
 const chapter = "14-raft-election";
@@ -26,41 +25,39 @@ async function write(page: Page, text: string): Promise<void> {
 }
 
 describe("an exercise's file", () => {
-  if (keepsWork) {
-    test("is edited below the cell that checks it, and saved to its own place", async () => {
-      const { page } = await open(context, server, chapter);
-      await exerciseOf(page).getByText("exercises/14-raft-election/request-vote.ts").waitFor();
-      await write(page, answer);
-      await poll(file).toBe(answer);
-      await exerciseOf(page).locator('[data-answer="saved"]').waitFor();
-    });
+  test("is edited below the cell that checks it, and saved to its own place", async () => {
+    const { page } = await open(context, server, chapter);
+    await exerciseOf(page).getByText("exercises/14-raft-election/request-vote.ts").waitFor();
+    await write(page, answer);
+    await poll(file).toBe(answer);
+    await exerciseOf(page).locator('[data-answer="saved"]').waitFor();
+  });
 
-    test("goes back to the stub, and back again, which keeps what was written since", async () => {
-      const { page } = await open(context, server, chapter);
-      const reset = exerciseOf(page).getByRole("button", { name: "Reset", exact: true });
-      await exerciseOf(page).locator(".cm-content").waitFor();
-      await poll(() => reset.isDisabled()).toBe(true);
-      await write(page, answer);
-      await poll(file).toBe(answer);
-      await reset.click();
-      await poll(file).toBe(stub);
-      // The server has the stub before the page does. What is typed between the two belongs to the replaced text.
-      const undo = exerciseOf(page).getByRole("button", { name: "Undo reset" });
-      await undo.waitFor();
-      await write(page, "// the second try");
-      await poll(file).toBe("// the second try");
-      await undo.click();
-      await poll(file).toBe(answer);
-      await poll(() => exerciseOf(page).locator(".cm-content").textContent()).toContain("term >= currentTerm");
-      await exerciseOf(page).getByRole("button", { name: "Earlier versions" }).click();
-      await exerciseOf(page)
-        .getByRole("group", { name: "Earlier versions" })
-        .getByText("the second try")
-        .first()
-        .waitFor();
-      await exerciseOf(page).getByText("Your previous text is under “Earlier versions”.").waitFor();
-    });
-  }
+  test("goes back to the stub, and back again, which keeps what was written since", async () => {
+    const { page } = await open(context, server, chapter);
+    const reset = exerciseOf(page).getByRole("button", { name: "Reset", exact: true });
+    await exerciseOf(page).locator(".cm-content").waitFor();
+    await poll(() => reset.isDisabled()).toBe(true);
+    await write(page, answer);
+    await poll(file).toBe(answer);
+    await reset.click();
+    await poll(file).toBe(stub);
+    // The server has the stub before the page does. What is typed between the two belongs to the replaced text.
+    const undo = exerciseOf(page).getByRole("button", { name: "Undo reset" });
+    await undo.waitFor();
+    await write(page, "// the second try");
+    await poll(file).toBe("// the second try");
+    await undo.click();
+    await poll(file).toBe(answer);
+    await poll(() => exerciseOf(page).locator(".cm-content").textContent()).toContain("term >= currentTerm");
+    await exerciseOf(page).getByRole("button", { name: "Earlier versions" }).click();
+    await exerciseOf(page)
+      .getByRole("group", { name: "Earlier versions" })
+      .getByText("the second try")
+      .first()
+      .waitFor();
+    await exerciseOf(page).getByText("Your previous text is under “Earlier versions”.").waitFor();
+  });
 
   test("is left by the keyboard: Esc goes to its own cell, and Enter back", async () => {
     const { page } = await open(context, server, chapter);
@@ -73,49 +70,34 @@ describe("an exercise's file", () => {
   });
 
   // Files on a disk, which others change, too.
-  if (hasServer)
-    describe("on a server", () => {
-      test("is saved before Check runs its cell, where the server has no grader", async () => {
-        const { page } = await open(context, server, chapter);
-        await write(page, answer);
-        await exerciseOf(page).getByRole("button", { name: "Check" }).click();
-        await ended(page, "exercise");
-        expectOnce(await file()).toBe(answer);
-        await poll(() => outputOf(page, "exercise").textContent()).toContain(`checked ${id}`);
-      });
-
-      test("that was changed in another editor is shown when one comes back", async () => {
-        const { page } = await open(context, server, chapter);
-        await exerciseOf(page).locator(".cm-content").waitFor();
-        writeFileSync(course.exercise(id), "// from another editor\n");
-        await page.evaluate("dispatchEvent(new Event('focus'))");
-        await exerciseOf(page).getByText("// from another editor").waitFor();
-      });
-
-      test("that was changed elsewhere while one writes is shown beside one's own text, and one chooses", async () => {
-        const { page } = await open(context, server, chapter);
-        await exerciseOf(page).locator(".cm-content").waitFor();
-        writeFileSync(course.exercise(id), "// theirs\n");
-        await write(page, "// mine\n");
-        const choice = exerciseOf(page).getByRole("group", { name: "This file has two versions" });
-        await choice.getByText("// theirs").waitFor();
-        expectOnce(await file()).toBe("// theirs\n");
-        await choice.getByRole("button", { name: "Keep my text" }).click();
-        await poll(file).toBe("// mine\n");
-      });
-
-      test("keeps what was typed when the server is killed and the tab is closed", { tags: "release" }, async () => {
-        const { page } = await open(context, server, chapter);
-        await exerciseOf(page).locator(".cm-content").waitFor();
-        const own = server as TestServer;
-        await own.kill();
-        await write(page, "// kept in this browser\n");
-        await exerciseOf(page).getByText("not saved").waitFor();
-        await page.close();
-        await own.start();
-        const again = await open(context, server, chapter);
-        await exerciseOf(again.page).getByText("// kept in this browser").waitFor();
-        await poll(file).toBe("// kept in this browser\n");
-      });
+  describe("on a server", () => {
+    test("is saved before Check runs its cell, where the server has no grader", async () => {
+      const { page } = await open(context, server, chapter);
+      await write(page, answer);
+      await exerciseOf(page).getByRole("button", { name: "Check" }).click();
+      await ended(page, "exercise");
+      expectOnce(await file()).toBe(answer);
+      await poll(() => outputOf(page, "exercise").textContent()).toContain(`checked ${id}`);
     });
+
+    test("that was changed in another editor is shown when one comes back", async () => {
+      const { page } = await open(context, server, chapter);
+      await exerciseOf(page).locator(".cm-content").waitFor();
+      writeFileSync(course.exercise(id), "// from another editor\n");
+      await page.evaluate("dispatchEvent(new Event('focus'))");
+      await exerciseOf(page).getByText("// from another editor").waitFor();
+    });
+
+    test("that was changed elsewhere while one writes is shown beside one's own text, and one chooses", async () => {
+      const { page } = await open(context, server, chapter);
+      await exerciseOf(page).locator(".cm-content").waitFor();
+      writeFileSync(course.exercise(id), "// theirs\n");
+      await write(page, "// mine\n");
+      const choice = exerciseOf(page).getByRole("group", { name: "This file has two versions" });
+      await choice.getByText("// theirs").waitFor();
+      expectOnce(await file()).toBe("// theirs\n");
+      await choice.getByRole("button", { name: "Keep my text" }).click();
+      await poll(file).toBe("// mine\n");
+    });
+  });
 });

@@ -1,24 +1,21 @@
 /** A wrong rule of Raft comes back as a narrated story with the hint for its mistake, and a slip with its line. */
 import { join } from "node:path";
-import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { readMutant } from "../../../app/course/mutants/read";
-import { sampledIf } from "../../support/sample";
 import { firstFailure } from "../support/answer-lines";
-import { copyOfTheCourse } from "../support/course";
-import { expectOnce, launch, newContext, open, poll, scrollTo, serve, exerciseIn } from "../support/harness";
-import { siteWith } from "../support/shared-site";
-import { serveFolder } from "../support/static-server";
+import { exercisesOf } from "../support/course";
+import { expectOnce, open, poll, scrollTo, exerciseIn } from "../support/harness";
+import { context, server, useCourse, useNewReader } from "../support/session";
 
 const chapter = "15-raft-log";
 const id = `${chapter}/advance-commit`;
 const { source } = readMutant(join(import.meta.dirname, "../../.."), id, "counts-older-terms");
 
-let browser: Browser;
-beforeAll(async () => void (browser = await launch()));
-afterAll(() => browser?.close());
+useCourse(() => exercisesOf(chapter), { graded: true });
+useNewReader();
 
-async function expectStory(page: Page): Promise<void> {
+test("a wrong rule is told as a story, with the hint for its mistake", async () => {
+  const { page } = await open(context, server, chapter);
   await firstFailure(page, id, source);
   const story = page.getByRole("group", { name: "What your code does to its users" });
   await poll(() => page.locator(".harm-sentence").innerText()).toContain("his booking is gone");
@@ -32,9 +29,10 @@ async function expectStory(page: Page): Promise<void> {
   if (folder === undefined) return;
   await page.setViewportSize({ width: 1280, height: 2000 });
   await page.locator(`[data-exercise="${id}"] .outcome`).screenshot({ path: `${folder}/harm.png` });
-}
+});
 
-async function expectSlip(page: Page): Promise<void> {
+test("a slip is shown with its line, and its case runs as a cell", async () => {
+  const { page } = await open(context, server, chapter);
   const slip = `export function advanceCommit(leader: any) {\n  console.log(new Set(leader.members));\n  return leader.logs.length;\n}`;
   await firstFailure(page, id, slip);
   const exercise = exerciseIn(page, id);
@@ -49,73 +47,31 @@ async function expectSlip(page: Page): Promise<void> {
   await exercise.getByRole("button", { name: "Insert below" }).click();
   await page.locator(".cm-content", { hasText: "loadAnswer" }).press("ControlOrMeta+Enter");
   await page.locator(".text-output", { hasText: /^Set\(5\)/ }).waitFor();
-}
-
-for (const [what, expectIt] of [
-  ["story", expectStory],
-  ["slip", expectSlip],
-] as const)
-  test(`a ${what}, with a server`, sampledIf(what === "story"), async () => {
-    const course = copyOfTheCourse("committed", [chapter]);
-    const server = await serve(course, true);
-    const context = await newContext(browser, server);
-    try {
-      const { page, faults } = await open(context, server, chapter);
-      await expectIt(page);
-      expect(faults).toEqual([]);
-    } finally {
-      await context.close();
-      await server.close();
-      course.remove();
-    }
-  });
-
-test("a clicker leads from the answer's editor through the whole story, and on", { tags: "release" }, async () => {
-  const course = copyOfTheCourse("committed", [chapter]);
-  const server = await serve(course, true);
-  const context = await newContext(browser, server, { viewport: { width: 1280, height: 720 } });
-  try {
-    const page = await context.newPage();
-    await page.goto(`${server.origin}/${chapter}.html?present#cell-task-advance-commit`);
-    const step = await page.locator("html[data-live] .presenter-step").innerText();
-    await firstFailure(page, id, source);
-    const parts = page.locator(".harm > :visible");
-    await page.locator(".harm .player-host[data-narrated]").waitFor();
-    const unseen = new Set(await parts.allInnerTexts());
-    for (let presses = 0; presses < 40 && unseen.size > 0; presses++) {
-      await page.keyboard.press("PageDown");
-      // The clicker lays out in the next frame, and its scrolling moves the curtain in the one after.
-      await page.evaluate("(async () => { for (let n = 0; n < 5; n++) await new Promise(requestAnimationFrame); })()");
-      const edges = await page.locator(".curtain, .presenter").all();
-      const wall = Math.min(...(await Promise.all(edges.map(async (edge) => (await edge.boundingBox())!.y))));
-      for (const part of await parts.all()) {
-        const { y, height } = (await part.boundingBox())!;
-        if (y > -5 && y + height < wall + 5) unseen.delete(await part.innerText());
-      }
-    }
-    expect([...unseen]).toEqual([]);
-    await poll(async () => {
-      await page.keyboard.press("PageDown");
-      return page.locator(".presenter-step").innerText();
-    }).not.toBe(step);
-  } finally {
-    await context.close();
-    await server.close();
-    course.remove();
-  }
 });
 
-test("on a site", { tags: "release" }, async () => {
-  const files = await serveFolder(await siteWith("15"), "/course/");
-  const site = { origin: files.address.replace(/\/$/, ""), enter: async () => {} };
-  const context = await newContext(browser, site);
-  try {
-    const { page, faults } = await open(context, site, chapter);
-    await expectStory(page);
-    await expectSlip(page);
-    expect(faults).toEqual([]);
-  } finally {
-    await context.close();
-    await files.close();
+test("a clicker leads from the answer's editor through the whole story, and on", async () => {
+  const page = await context.newPage();
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto(`${server.origin}/${chapter}.html?present#cell-task-advance-commit`);
+  const step = await page.locator("html[data-live] .presenter-step").innerText();
+  await firstFailure(page, id, source);
+  const parts = page.locator(".harm > :visible");
+  await page.locator(".harm .player-host[data-narrated]").waitFor();
+  const unseen = new Set(await parts.allInnerTexts());
+  for (let presses = 0; presses < 40 && unseen.size > 0; presses++) {
+    await page.keyboard.press("PageDown");
+    // The clicker lays out in the next frame, and its scrolling moves the curtain in the one after.
+    await page.evaluate("(async () => { for (let n = 0; n < 5; n++) await new Promise(requestAnimationFrame); })()");
+    const edges = await page.locator(".curtain, .presenter").all();
+    const wall = Math.min(...(await Promise.all(edges.map(async (edge) => (await edge.boundingBox())!.y))));
+    for (const part of await parts.all()) {
+      const { y, height } = (await part.boundingBox())!;
+      if (y > -5 && y + height < wall + 5) unseen.delete(await part.innerText());
+    }
   }
+  expect([...unseen]).toEqual([]);
+  await poll(async () => {
+    await page.keyboard.press("PageDown");
+    return page.locator(".presenter-step").innerText();
+  }).not.toBe(step);
 });

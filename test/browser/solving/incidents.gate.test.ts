@@ -1,65 +1,13 @@
 /** An incident in the page: by keyboard on a server, offline on a phone, from a link, in the review and in a room. */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import type { Browser, BrowserContext, BrowserContextOptions, Locator } from "playwright-core";
-import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { slowShop, vanishedChange } from "../../../lib/course/problems/incidents/incident-kinds";
-import { openIncident } from "../../../lib/course/problems/incidents/open";
 import { fragmentOf } from "../../../lib/course/problems/link";
-import { roundDrawing } from "../../../lib/course/problems/practise";
-import { makeCourse, shown, type CourseFolder } from "../support/course";
-import { expectOnce, launch, loseConnection, newContext, open, poll, TestServer } from "../support/harness";
-import type { CourseServer } from "../support/place";
-import { SiteServer } from "../support/site-server";
+import { expectOnce, poll } from "../support/harness";
+import { causes, choose, fence, id, server, site, visit } from "./incidents";
 
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
-const { id, causes } = vanishedChange;
-const fence = "Reject writes under an older lease";
-
-let browser: Browser;
-let course: CourseFolder;
-let site: SiteServer;
-let server: TestServer;
-const contexts: BrowserContext[] = [];
-
-beforeAll(async () => {
-  const cells = [
-    { id: "title", type: "markdown" as const, source: "# On call\n\n## My change vanished" },
-    {
-      id: "round",
-      source: `import { practise } from "distlab";\npractise("${id}");`,
-      outputs: [shown(roundDrawing(id, {}).toMimeBundle())],
-    },
-  ];
-  course = makeCourse(
-    [
-      { id: "01-first", distlab: { id: "01-first", title: "First" }, cells: cells.slice(0, 1) },
-      { id: "on-call", distlab: { id: "on-call", title: "On call" }, cells },
-    ],
-    {},
-  );
-  site = new SiteServer(course, false);
-  server = new TestServer(course, false);
-  [browser] = await Promise.all([launch(), site.start(), server.start()]);
-});
-afterEach(() => Promise.all(contexts.splice(0).map((context) => context.close())));
-afterAll(async () => {
-  await browser?.close();
-  await Promise.all([site?.close(), server?.close()]);
-  course.remove();
-});
-
-async function visit(host: CourseServer, place: string, options: BrowserContextOptions = {}) {
-  const context = await newContext(browser, host, options);
-  contexts.push(context);
-  const opened = await open(context, host, place);
-  return { ...opened, card: opened.page.getByRole("region", { name: "Incident" }) };
-}
-
-async function choose(card: Locator, name: string): Promise<void> {
-  await card.getByRole("radio", { name, exact: true }).click();
-  await card.locator("footer .primary").click();
-}
 
 test("a case is diagnosed by keyboard, marked only after the action, and saved once", async () => {
   const { page, card, faults } = await visit(server, "");
@@ -135,32 +83,6 @@ test("the pointer and the keyboard mark one moment in all graphs, and name the c
   await poll(marks).toEqual(Array(8).fill("26 s"));
 });
 
-test(
-  "the shop opens from a link on a phone that is offline, and gives the same numbers as in Node",
-  { tags: "release" },
-  async () => {
-    const { page, card } = await visit(site, "on-call", {
-      viewport: { width: 390, height: 844 },
-    });
-    await loseConnection(page);
-    const problem = { kind: slowShop.id, given: { case: 1 } };
-    const plan = ["Roll back the release", "Shed load with short queues"];
-    await page.goto(`${site.origin}/index.html#${fragmentOf(problem)}`);
-    await card.getByRole("img", { name: /first tries: \D+\d+ / }).waitFor();
-    await poll(() => page.evaluate("document.documentElement.scrollWidth")).toBe(390);
-    await choose(card, slowShop.causes.badRelease);
-    await choose(card, plan[0]!);
-    await card.getByText("What do you do next?").waitFor();
-    await choose(card, plan[1]!);
-    await card.getByRole("region", { name: "Your action" }).getByText(openIncident(problem).act(plan).result).waitFor();
-    await poll(() => page.evaluate("document.documentElement.scrollWidth")).toBe(390);
-    await card.getByRole("button", { name: "Another case" }).click();
-    await choose(card, slowShop.causes.hotKey);
-    await page.reload();
-    await card.getByText(`Your diagnosis: ${slowShop.causes.hotKey}.`).waitFor();
-  },
-);
-
 test("a miss comes back in the review, also after a link to an unknown case", async () => {
   const { page, card } = await visit(site, "on-call");
   await choose(card, causes.failover);
@@ -189,27 +111,3 @@ test("a simulator that could not be loaded can be tried again", async () => {
   await card.getByRole("button", { name: "Try again" }).click();
   await card.getByText(vanishedChange.question).waitFor();
 });
-
-test(
-  "a room can read the evidence, votes on the cause and on the action, and nothing is saved",
-  { tags: "release" },
-  async () => {
-    const { page, card } = await visit(site, "");
-    await page.goto(`${site.origin}/on-call.html?present#cell-round`);
-    const cause = card.getByRole("button", { name: `Add a hand to: ${causes.expiredLease}` });
-    await cause.waitFor();
-    const sizes =
-      (await page.evaluate(`[...document.querySelectorAll(".incident :is(.incident-evidence span, li button)")]
-    .map((one) => parseFloat(getComputedStyle(one).fontSize) * one.currentCSSZoom)`)) as number[];
-    expect(sizes.toSorted((one, other) => one - other)[0]).toBeGreaterThanOrEqual(18);
-    await card.locator(".incident-question").evaluate((question) => question.scrollIntoView({ behavior: "instant" }));
-    await cause.click();
-    await page.keyboard.press("ArrowRight");
-    await card.getByRole("button", { name: `Add a hand to: ${fence}` }).click();
-    await page.keyboard.press("ArrowRight");
-    await card.getByText("Right diagnosis").waitFor();
-    await card.getByText(`You chose: ${fence}`).waitFor();
-    await page.goto(`${site.origin}/on-call.html`);
-    await card.getByText("Case 1 of 5").waitFor();
-  },
-);

@@ -6,7 +6,6 @@ import { promisify } from "node:util";
 import type { BrowserContext, Page } from "playwright-core";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { programAfter } from "../../../app/course/lab-step-code";
-import { createRandom } from "../../../lib/sim/random";
 import { addTally, checks, forgetful, id as tally, solution, stub, wasteful } from "../../grading/answers/tally";
 import { copyOfTheCourse } from "../support/course";
 import { expectOnce, newContext, poll } from "../support/harness";
@@ -141,17 +140,6 @@ async function takeWorkAlong(source: Page, to: BrowserContext, origin: string): 
 }
 
 describe("on the server", () => {
-  test("typing does not end a check, whose points are those of the text that it has read", async () => {
-    const page = await begin(tally, solution);
-    await startCheck(page);
-    await says(page, "You can read on and edit meanwhile");
-    await type(page, "// a comment");
-    await pointsOf(page).toBe("✓ best: 10 of 10 points");
-    await says(page, "Your answer has changed since this check.");
-    await poll(() => ticksOf(page)).toBe("✓ ✓ ✓");
-    await picture(page, "typed");
-  });
-
   test("a complaint that the first runs find has its hints at once, in the page and in a terminal", async () => {
     const id = "09-sharding/one-room-two-keys";
     const page = await begin(id, programOf(id, 2));
@@ -176,24 +164,20 @@ describe("on the server", () => {
     expect(topAfter, "the file's bar has not pushed the code down").toBe(topBefore);
   });
 
-  test(
-    "Earlier versions opens at the text that was replaced last, and no two have one label",
-    { tags: "release" },
-    async () => {
-      const page = await begin(tally, solution);
-      await check(page);
-      await write(page, wasteful);
-      await check(page);
-      await write(page, solution);
-      await press(page, "Reset");
-      await says(page, "Undo reset");
-      await page.reload();
-      await press(page, "Earlier versions");
-      await poll(async () => new Set(await page.locator(".other-version option").allTextContents()).size).toBe(2);
-      await press(page, "Use this version");
-      await poll(() => readFileSync(course.exercise(tally), "utf8")).toBe(solution);
-    },
-  );
+  test("Earlier versions opens at the text that was replaced last, and no two have one label", async () => {
+    const page = await begin(tally, solution);
+    await check(page);
+    await write(page, wasteful);
+    await check(page);
+    await write(page, solution);
+    await press(page, "Reset");
+    await says(page, "Undo reset");
+    await page.reload();
+    await press(page, "Earlier versions");
+    await poll(async () => new Set(await page.locator(".other-version option").allTextContents()).size).toBe(2);
+    await press(page, "Use this version");
+    await poll(() => readFileSync(course.exercise(tally), "utf8")).toBe(solution);
+  });
 
   test.each([[["Undo reset"]], [["Best version", "Use this version"]]])(
     "after a reset and an edit, %j brings the ticks back",
@@ -267,79 +251,3 @@ describe("on a site", () => {
     await page.getByText("The check stopped when you reloaded").waitFor();
   });
 });
-
-/** test/programs/page/state/views-agree.gate.test.ts plays many more of these sequences, with every form of exercise. */
-async function expectViewsToAgree(seed: number, site?: string): Promise<void> {
-  const origin = site ?? server.origin;
-  const page = site
-    ? await openWorkbench(await newBrowser(site), site, topUp)
-    : await begin(topUp, programOf(topUp, 0));
-  const secondTab = await openWorkbench(page.context(), origin, topUp);
-  const home = site ? await openHome(page.context(), site) : undefined;
-  const viewOf = async (tab: Page): Promise<string[]> => [
-    await ticksOf(tab),
-    ...(await tab
-      .locator(".workbench :is(.points, .edited-note, .complaint > h2:first-child, .complaint-help li, .broken-rule)")
-      .allTextContents()),
-  ];
-  const random = createRandom(seed);
-  const edit = () => write(page, `${programOf(topUp, random.pick([0, 1, 1]))}// ${random.pick([1, 2, 3])}\n`);
-  const reset = async (): Promise<void> => {
-    await edit();
-    await press(page, "Reset");
-    await poll(() => buttonOf(page, "Reset").isDisabled()).toBe(true);
-  };
-  // Each step ends when the page shows its effect. Before that, all views would agree on the previous state.
-  const steps = {
-    edit,
-    check: () => check(page),
-    "edit during a check": () =>
-      startCheck(page)
-        .then(edit)
-        .then(() => checkEnds(page)),
-    // The check may have ended by itself.
-    stop: () =>
-      startCheck(page)
-        .then(() =>
-          page.evaluate(
-            `[...document.querySelectorAll(".workbench header button")].find((one) => one.textContent === "Stop")?.click()`,
-          ),
-        )
-        .then(() => checkEnds(page)),
-    async hint() {
-      const hints = page.locator(".complaint-help li");
-      const count = await hints.count();
-      await page.locator(".complaint-help .next-hint").click();
-      await poll(() => hints.count()).toBe(count + 1);
-    },
-    reset,
-    "reset and undo": () =>
-      reset()
-        .then(() => press(page, "Undo reset"))
-        .then(() => buttonOf(page, "Undo reset").waitFor({ state: "detached" })),
-    reload: () => page.reload().then(() => workbenchOf(page).locator(".cm-content").waitFor()),
-  };
-  await write(page, programOf(topUp, 1));
-  for (const name of ["check" as const, ...random.shuffled(Object.keys(steps) as (keyof typeof steps)[])]) {
-    await steps[name]();
-    await poll(
-      async () => String(await viewOf(secondTab)) === String(await viewOf(page)),
-      `a second tab after ${name}`,
-    ).toBe(true);
-    // A saved file has no reset, since an import never replaces an answer by the stub. It therefore goes to a new browser.
-    const visitor = await newBrowser(site);
-    if (home) await takeWorkAlong(home, visitor, origin);
-    const other = await openWorkbench(visitor, origin, topUp);
-    await poll(() => viewOf(other), `a second browser after ${name}`).toEqual(await viewOf(page));
-    await visitor.close();
-  }
-  if (!site)
-    expectOnce(await command("hint", topUp)).toContain(await page.locator(".complaint > h2:first-child").innerText());
-}
-
-test("on the server, all views agree after each of a repair's random steps", () => expectViewsToAgree(1));
-
-// Each of its nine steps starts a browser with a new profile, which takes minutes in all.
-test("on a site, all views agree after each of a repair's random steps", { tags: "release" }, async () =>
-  expectViewsToAgree(2, await serveSite()),
-);

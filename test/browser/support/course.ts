@@ -136,6 +136,30 @@ export function withSampleChapters(course: CourseFolder, ...ids: readonly string
   };
 }
 
+/** Removes the cells that `isKept` rejects from each notebook of a course, so that it opens and compiles sooner. */
+export function cutDown(course: CourseFolder, isKept: (cellId: string) => boolean): CourseFolder {
+  const cut = (): void => {
+    const folder = join(course.path, "notebooks");
+    for (const name of readdirSync(folder).filter((file) => file.endsWith(".ipynb"))) {
+      const notebook = JSON.parse(readFileSync(join(folder, name), "utf8")) as Saved;
+      const cells = notebook.cells.filter(({ id }) => isKept(id));
+      writeFileSync(join(folder, name), JSON.stringify({ ...notebook, cells }));
+    }
+  };
+  cut();
+  return {
+    ...course,
+    restore: () => {
+      course.restore();
+      cut();
+    },
+  };
+}
+
+/** These chapters of the course, with nothing but their titles and their exercises. */
+export const exercisesOf = (...chapters: readonly string[]): CourseFolder =>
+  cutDown(copyOfTheCourse("committed", chapters), (id) => /^(?:title$|exercises$|task-|file-of-|check-)/.test(id));
+
 function clearOutputs(file: string): void {
   const notebook = JSON.parse(readFileSync(file, "utf8")) as Saved;
   for (const cell of notebook.cells)

@@ -5,9 +5,9 @@ import "./page-errors";
 import type { Place } from "./place";
 
 const walks = {
-  site: () => import("../solving/solving.test"),
-  offline: () => import("../reading/real-chapters.test"),
-  isolated: () => import("../reading/progress.test"),
+  site: () => import("../solving/solving.gate.test"),
+  offline: () => import("../reading/real-chapters.audit.test"),
+  isolated: () => import("../reading/progress.gate.test"),
 };
 
 /** Registers them. A test file can do this once. */
@@ -19,6 +19,6 @@ export function testPageAt(place: Exclude<Place, "server">): void {
   // A site has none of the server's protective headers.
   if (place !== "site") return;
   describe("without the server's headers", async () => {
-    await import("../editing/hostile.test");
+    await import("../editing/hostile.gate.test");
   });
 }

@@ -42,16 +42,12 @@ async function placesOfFirstUpload(): Promise<readonly string[]> {
   return places;
 }
 
-test(
-  "at each step, the stacks and the dots are those of a plain count, also in words, beside the lines that ran",
-  { tags: "sample" },
-  async () => {
-    await stepsThroughQueue(cell);
-    const [picture, code] = await Promise.all([cell.locator(".dlm").boundingBox(), panelOf(cell).boundingBox()]);
-    expect(picture!.x + picture!.width).toBeLessThanOrEqual(code!.x + 1);
-    await buttonOf(cell, "Hide code").click();
-  },
-);
+test("at each step, the stacks and the dots are those of a plain count, also in words, beside the lines that ran", async () => {
+  await stepsThroughQueue(cell);
+  const [picture, code] = await Promise.all([cell.locator(".dlm").boundingBox(), panelOf(cell).boundingBox()]);
+  expect(picture!.x + picture!.width).toBeLessThanOrEqual(code!.x + 1);
+  await buttonOf(cell, "Hide code").click();
+});
 
 test("a message glides; with reduced motion, the run goes from step to step", async () => {
   expect((await placesOfFirstUpload()).length).toBeGreaterThan(3);

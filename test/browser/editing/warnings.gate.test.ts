@@ -2,7 +2,6 @@
 import { expect, test } from "vitest";
 import { makeCourse } from "../support/course";
 import { cellOf, editorOf, open, outputOf, poll, run, savedIs, textOf, type } from "../support/harness";
-import { keepsWork } from "../support/place";
 import { context, server, useCourse, useNewReader } from "../support/session";
 
 const cells = [
@@ -12,7 +11,7 @@ const cells = [
 useCourse(() => makeCourse([{ id: "01-own", cells }], {}));
 useNewReader();
 
-test("a type error is underlined, and its warning stays beside the output", { tags: "sample" }, async () => {
+test("a type error is underlined, and its warning stays beside the output", async () => {
   const { page, faults } = await open(context, server, "01-own");
   const underlined = (): Promise<string[]> => cellOf(page, "mine").locator(".cm-lintRange-warning").allTextContents();
   const shown = () => outputOf(page, "mine").textContent();
@@ -26,13 +25,11 @@ test("a type error is underlined, and its warning stays beside the output", { ta
 
   await page.getByRole("slider", { name: "K" }).fill("3");
   await poll(shown).toBe(`${warning}✓ 3`);
-  if (keepsWork) {
-    await savedIs(page, "saved");
-    await page.reload();
-    await poll(shown).toBe(`${warning}✓ 3`);
-    await editorOf(page, "mine").click();
-    await poll(underlined).toEqual(["n"]);
-  }
+  await savedIs(page, "saved");
+  await page.reload();
+  await poll(shown).toBe(`${warning}✓ 3`);
+  await editorOf(page, "mine").click();
+  await poll(underlined).toEqual(["n"]);
 
   await type(page, "mine", 'console.log("🎉🎉🎉");\nk.');
   await run(page, "k");

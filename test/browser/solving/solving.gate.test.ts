@@ -5,12 +5,11 @@ import { fileURLToPath } from "node:url";
 import type { BrowserContext, Locator, Page } from "playwright-core";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { readMutant } from "../../../app/course/mutants/read";
-import { copyOfTheCourse } from "../support/course";
+import { exercisesOf } from "../support/course";
 import { cellOf, expectOnce, newContext, open, poll, exerciseIn } from "../support/harness";
-import { hasServer, keepsWork } from "../support/place";
+import { keepsWork } from "../support/place";
 import { touchPlayer } from "../support/player-parts";
 import { browser, course, server, useCourse } from "../support/session";
-import { sampledIf } from "../../support/sample";
 
 const repository = fileURLToPath(new URL("../../..", import.meta.url));
 const chapter = "05-two-generals";
@@ -25,7 +24,7 @@ const pictures = process.env["PICTURES"];
 
 let context: BrowserContext;
 
-useCourse(() => copyOfTheCourse("committed", [chapter]), { graded: true });
+useCourse(() => exercisesOf(chapter), { graded: true });
 beforeEach(async () => {
   course.restore();
   mkdirSync(`${course.path}/.distlab`, { recursive: true });
@@ -80,65 +79,61 @@ async function nothingForAxe(page: Page): Promise<void> {
 }
 
 describe("an exercise in the page", () => {
-  test(
-    "is solved from the stub to full points, through a wrong answer, a hint and a failing run",
-    sampledIf(hasServer),
-    async () => {
-      const { page, faults } = await open(context, server, chapter);
-      expect(read(`test/exercises/${id}.ts`)).toBe(stub);
-      await exerciseOf(page).getByText("0 of 11 points").waitFor();
+  test("is solved from the stub to full points, through a wrong answer, a hint and a failing run", async () => {
+    const { page, faults } = await open(context, server, chapter);
+    expect(read(`test/exercises/${id}.ts`)).toBe(stub);
+    await exerciseOf(page).getByText("0 of 11 points").waitFor();
 
-      // The task is text, and its comment does not push the function out of sight.
-      await exerciseOf(page).getByText("the exact rules").click();
-      await exerciseOf(page).locator(".task").getByText("Clients send requests to insert a row").waitFor();
-      const code = exerciseOf(page).locator(".exercise-editor");
-      expectOnce(await code.getByText("Clients send requests to insert a row").count()).toBe(0);
-      await poll(() => code.getByText("export function receive(").isVisible()).toBe(true);
+    // The task is text, and its comment does not push the function out of sight.
+    await exerciseOf(page).getByText("the exact rules").click();
+    await exerciseOf(page).locator(".task").getByText("Clients send requests to insert a row").waitFor();
+    const code = exerciseOf(page).locator(".exercise-editor");
+    expectOnce(await code.getByText("Clients send requests to insert a row").count()).toBe(0);
+    await poll(() => code.getByText("export function receive(").isVisible()).toBe(true);
 
-      await check(page).click();
-      await verdictIs(page, /^0 of 11 points/);
-      // An answer that does nothing is told so by the simplest check, not by a run of hundreds of events.
-      await exerciseOf(page).getByText("the table after one request").waitFor();
-      expectOnce(await exerciseOf(page).locator(".player-host").count()).toBe(0);
-      await poll(() => isInView(exerciseOf(page).locator(".verdict"))).toBe(true);
+    await check(page).click();
+    await verdictIs(page, /^0 of 11 points/);
+    // An answer that does nothing is told so by the simplest check, not by a run of hundreds of events.
+    await exerciseOf(page).getByText("the table after one request").waitFor();
+    expectOnce(await exerciseOf(page).locator(".player-host").count()).toBe(0);
+    await poll(() => isInView(exerciseOf(page).locator(".verdict"))).toBe(true);
 
-      await exerciseOf(page).getByRole("button", { name: "Hint 1 of" }).click();
-      await exerciseOf(page).getByRole("list", { name: "Hints" }).getByText("Hint 1 of").waitFor();
+    await exerciseOf(page).getByRole("button", { name: "Hint 1 of" }).click();
+    await exerciseOf(page).getByRole("list", { name: "Hints" }).getByText("Hint 1 of").waitFor();
 
-      await write(page, mutant);
-      await page.keyboard.press("ControlOrMeta+Enter");
-      await verdictIs(page, /^[1-9]\d* of 11 points/);
-      await exerciseOf(page).locator(".harm-sentence").getByText('Ben was told that "Sam" is in row 1').waitFor();
-      const run = exerciseOf(page).getByRole("group", { name: "The smallest run that shows the problem" });
-      await openAllFailures(page);
-      const player = run.locator(".player-host");
-      await touchPlayer(player);
-      // It begins at its end, where the row is wrong.
-      await player.getByRole("button", { name: "Step back" }).click();
-      await player.getByRole("button", { name: "Step forward" }).click();
-      await picture(page, "wrong-light");
-      await nothingForAxe(page);
+    await write(page, mutant);
+    await page.keyboard.press("ControlOrMeta+Enter");
+    await verdictIs(page, /^[1-9]\d* of 11 points/);
+    await exerciseOf(page).locator(".harm-sentence").getByText('Ben was told that "Sam" is in row 1').waitFor();
+    const run = exerciseOf(page).getByRole("group", { name: "The smallest run that shows the problem" });
+    await openAllFailures(page);
+    const player = run.locator(".player-host");
+    await touchPlayer(player);
+    // It begins at its end, where the row is wrong.
+    await player.getByRole("button", { name: "Step back" }).click();
+    await player.getByRole("button", { name: "Step forward" }).click();
+    await picture(page, "wrong-light");
+    await nothingForAxe(page);
 
-      await write(page, solution);
-      await check(page).click();
-      await verdictIs(page, /^11 of 11 points/);
-      await exerciseOf(page).getByText("How the course's solution works").waitFor();
-      await poll(() => page.locator(".sidebar .earned").first().textContent()).toMatch(/^11 pt/);
-      await poll(() => page.locator('[role="alert"]').textContent()).toBe("Passed: 11 of 11 points.");
-      // The chapter's own cell says the same, and it is saved with the chapter.
-      await cellOf(page, "check-idempotent-receiver")
-        .getByText("Code that checks your answer · 11 of 11 points")
-        .waitFor();
-      const saved = `api/contents/notebooks/${chapter}.ipynb?content=1`;
-      if (keepsWork)
-        await poll(async () => JSON.stringify(await server.ask(saved))).toContain(
-          "An idempotent receiver  11 of 11 points",
-        );
-      await picture(page, "right-light");
-      await nothingForAxe(page);
-      expect(faults).toEqual([]);
-    },
-  );
+    await write(page, solution);
+    await check(page).click();
+    await verdictIs(page, /^11 of 11 points/);
+    await exerciseOf(page).getByText("How the course's solution works").waitFor();
+    await poll(() => page.locator(".sidebar .earned").first().textContent()).toMatch(/^11 pt/);
+    await poll(() => page.locator('[role="alert"]').textContent()).toBe("Passed: 11 of 11 points.");
+    // The chapter's own cell says the same, and it is saved with the chapter.
+    await cellOf(page, "check-idempotent-receiver")
+      .getByText("Code that checks your answer · 11 of 11 points")
+      .waitFor();
+    const saved = `api/contents/notebooks/${chapter}.ipynb?content=1`;
+    if (keepsWork)
+      await poll(async () => JSON.stringify(await server.ask(saved))).toContain(
+        "An idempotent receiver  11 of 11 points",
+      );
+    await picture(page, "right-light");
+    await nothingForAxe(page);
+    expect(faults).toEqual([]);
+  });
 
   test("leads to the next one", async () => {
     const { page } = await open(context, server, chapter);

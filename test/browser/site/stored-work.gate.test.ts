@@ -72,24 +72,20 @@ function savedFile(): string {
   return JSON.stringify({ distlabWork: 1, files: Object.fromEntries(entries) });
 }
 
-test(
-  "a loaded file brings its position and its slider, and results of other code are marked",
-  { tags: "sample" },
-  async () => {
-    const page = await visit("");
-    await page.getByText(/^distlab \d+\.\d+\.\d+$/).waitFor();
-    const file = { name: "distlab-work.json", mimeType: "application/json", buffer: Buffer.from(savedFile()) };
-    await page.locator("input[type=file]").setInputFiles(file);
-    await page.locator("main").getByText("Loaded 1 file").waitFor();
-    await page.getByRole("link", { name: /Continue where you left off/ }).click();
-    await poll(() => isInWindow(heading(page, "Where it is used"))).toBe(true);
-    await scrollTo(cellOf(page, "nap"));
-    await poll(() => cellOf(page, "nap").getByRole("slider").inputValue()).toBe("620");
-    const marks = () =>
-      Promise.all(["nap", "edited", "untouched"].map((id) => cellOf(page, id).getByText("out of date").count()));
-    await poll(marks).toEqual([1, 1, 0]);
-  },
-);
+test("a loaded file brings its position and its slider, and results of other code are marked", async () => {
+  const page = await visit("");
+  await page.getByText(/^distlab \d+\.\d+\.\d+$/).waitFor();
+  const file = { name: "distlab-work.json", mimeType: "application/json", buffer: Buffer.from(savedFile()) };
+  await page.locator("input[type=file]").setInputFiles(file);
+  await page.locator("main").getByText("Loaded 1 file").waitFor();
+  await page.getByRole("link", { name: /Continue where you left off/ }).click();
+  await poll(() => isInWindow(heading(page, "Where it is used"))).toBe(true);
+  await scrollTo(cellOf(page, "nap"));
+  await poll(() => cellOf(page, "nap").getByRole("slider").inputValue()).toBe("620");
+  const marks = () =>
+    Promise.all(["nap", "edited", "untouched"].map((id) => cellOf(page, id).getByText("out of date").count()));
+  await poll(marks).toEqual([1, 1, 0]);
+});
 
 test("the address of a renamed heading leads to it", async () => {
   const page = await visit("");

@@ -1,0 +1,4 @@
+/** One part of the ninety-minute lesson, with a clicker. */
+import { testParts } from "./ninety-minutes";
+
+testParts((words) => words === "An election");

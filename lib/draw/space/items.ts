@@ -122,7 +122,8 @@ export interface Story {
   readonly to: number;
 }
 
-const leaderRoles = new Set(["leader", "coordinator", "primary", "master", "sequencer"]);
+/** The roles in which a node leads the others. "holder" is none: every client of `fencedLease` has it all the time. */
+export const leaderRoles: ReadonlySet<string> = new Set(["leader", "coordinator", "primary", "master", "sequencer"]);
 
 export function weightOf(role: string | undefined): Weight {
   if (role === undefined) return "thin";

@@ -5,6 +5,7 @@
  */
 import { canonical } from "../../base/data/data";
 import { changes } from "../../draw/space/changes";
+import { leaderRoles } from "../../draw/space/items";
 import type { NodeId, NodeView } from "../../base/protocol";
 import type { Traced } from "../../base/trace/replay";
 
@@ -65,8 +66,6 @@ function addTransition(timelines: Timelines, subject: string, transition: Transi
   if (!list) timelines.set(subject, [transition]);
   else if (list.at(-1)!.key !== transition.key) list.push(transition);
 }
-
-const leaderRoles = new Set(["leader", "coordinator", "primary", "master", "sequencer", "holder"]);
 
 /** The timelines of each node's leadership and decision, each client operation, and each failure. */
 function outcomesOf(run: Traced): Timelines {

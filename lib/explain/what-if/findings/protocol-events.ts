@@ -2,12 +2,11 @@
  * Compares changes of leader and the nodes' decisions in two runs: `before` is the original, and `after` the changed
  * one. Each comparison is followed by the functions that put its result into words.
  */
+import { leaderRoles } from "../../../draw/space/items";
 import { decisionText, toThirdPerson } from "../../../draw/words";
 import type { NodeId } from "../../../base/protocol";
 import { groupsOf, isNoticeable, formatNodeList } from "./finding";
 import type { Fact, Finding, ComparedRun } from "./finding";
-
-const leaderRoles = new Set(["leader", "coordinator", "primary", "master", "sequencer", "holder"]);
 
 /** An event in which a node takes on one of the leading roles. */
 type Takeover = Fact & { readonly node: NodeId; readonly role: string };

@@ -4,15 +4,15 @@ import { option, readOptions } from "../base/options/table";
 import type { OptionsOf } from "../base/options/table";
 import type { RunMoment } from "../base/trace/moments";
 import type { Traced } from "../base/trace/replay";
-import type { TraceEvent } from "../base/trace/trace";
 import type { Drawing, MimeBundle } from "./drawing";
 import { escaped } from "./element";
 import { checkNarrator } from "./narration/narrate";
 import type { Narrator } from "./narration/narrator";
 import { checkMeaning } from "./player/annotations";
-import { fingerprint } from "./player/fingerprint";
 import { tableMimeType } from "./player/model";
-import { measuredOutcomes, rememberRun } from "./player/recent";
+import { offerRuns } from "./player/offered-runs";
+import { measuredOutcomes } from "./player/recent";
+import type { ShownRun } from "./player/recent";
 import type { SpaceTimeOptions } from "./space/options";
 
 const verdictOptions = {
@@ -59,44 +59,22 @@ export class TableVerdict implements Drawing {
   /** For the page, the line is a table of one cell without headers. */
   toMimeBundle(): MimeBundle {
     const text = this.toString();
+    const runs = offerRuns([{ row: 0, column: 0, shown: runBehind(this) }]);
     return {
-      [tableMimeType]: { heads: [], numeric: [false], cells: [[text]], caption: "", runs: playableRuns(this, 0, 0) },
+      [tableMimeType]: { heads: [], numeric: [false], cells: [[text]], caption: "", runs },
       "text/html": `<p style="text-align:left${verdictStyles[text.charAt(0)] ?? ""}">${escaped(text)}</p>`,
       "text/plain": text,
     };
   }
 }
 
-/** A verdict's place in its table, and the name by which the page asks the kernel for its run. */
-export interface PlayableRun {
-  readonly row: number;
-  readonly column: number;
-  readonly name: string;
-}
-
-/**
- * Drops the fields of an event that repeat its text, before `playableRuns` hashes the events into a name. Stored
- * tables have such names, which must not depend on these fields.
- */
-function withoutDetails(event: TraceEvent): TraceEvent {
-  if (event.kind === "condition") {
-    const { jumpMs: _jumpMs, losesDisk: _losesDisk, ...rest } = event;
-    return rest;
-  }
-  if (event.kind !== "violation") return event;
-  const { property: _property, reason: _reason, isGoal: _isGoal, ...rest } = event;
-  return rest;
-}
-
-/** Caches a verdict's run, so that the page can ask for it by name. Returns one item, or none if there is no run. */
-export function playableRuns({ holds, options }: TableVerdict, row: number, column: number): readonly PlayableRun[] {
+/** The run that a click on a verdict plays, and how it is drawn. Undefined if the verdict has no run. */
+export function runBehind({ holds, options }: TableVerdict): ShownRun | undefined {
   const { run, narrator } = options;
-  if (run === undefined) return [];
+  if (run === undefined) return undefined;
   const outcome = options.outcome ?? measuredOutcomes.get(run);
   const drawn = { ...(outcome && { outcome }), ...options.drawn };
-  const name = fingerprint(JSON.stringify([row, column, run.trace.events.map(withoutDetails)]));
-  rememberRun(name, narrator ? { run, options: { ...drawn, narrator } } : { run, options: drawn, isFailure: !holds });
-  return [{ row, column, name }];
+  return narrator ? { run, options: { ...drawn, narrator } } : { run, options: drawn, isFailure: !holds };
 }
 
 /**

@@ -1,6 +1,10 @@
 /**
- * Removes the timing faults and bandwidth limits that a failing simulation does not need. Each of them lifts all time
- * limits of its node or link, so the shrinker could otherwise replace the true cause, such as a loss, by a delay.
+ * `withoutNeedlessDelays` removes the delays that a failing simulation does not need, before its run is shrunk: faults
+ * such as a pause or a slow link, and bandwidth limits.
+ *
+ * The shrinker keeps to the simulation's times: on a link of 10 ms, no message arrives after a timeout of 100 ms. One
+ * delay on that link, however short, lets it assume any latency there. It could then explain a failure by a late
+ * message although the true cause was a lost one.
  */
 import { OptionError } from "../../../sim";
 import { simulateOnce } from "../../../sim/simulate";
@@ -23,36 +27,52 @@ interface Reproduction {
 
 type Removal = (options: PlannedOptions) => PlannedOptions;
 
+/** A failing simulation after some removals. */
+interface Simplified {
+  readonly options: PlannedOptions;
+  /** The last run that failed. `options` may also lack faults that begin after its end. */
+  readonly run: Run;
+  /** Whether the budget has ended before every removal was tried. */
+  readonly hasUntriedFaults: boolean;
+}
+
 /**
- * Tries one removal at a time, and keeps it if the simulation still fails in the same way.
+ * The failure of `run` in a system with fewer delays; `original` if the simpler run's schedule does not show it.
  * @param budget is charged one move for each simulated event
  */
 export function withoutNeedlessDelays(run: Run, original: Reproduction, budget: ShrinkBudget): Reproduction {
   if (!original.participants.timing || budget.movesMax === 0) return original;
-  let { options } = run;
-  let best = run;
-  let hasUntriedFaults = false;
-  const attempt = (remove: Removal): void => {
-    // A run that no longer fails might go on for ever, so stop it after about twice the original's events.
-    const maxEvents = Math.floor(Math.min(2 * run.events + 20, budget.movesMax - budget.played));
-    hasUntriedFaults ||= maxEvents <= best.events;
-    if (hasUntriedFaults) return;
-    const candidate = trySimulate({ ...remove(options), maxEvents });
-    budget.played += candidate?.events ?? maxEvents;
-    if (candidate && failureOf(candidate) === failureOf(run)) [options, best] = [remove(options), candidate];
-  };
-  for (const fault of (options.faults ?? []).filter(changesTimes).toReversed()) {
-    // A fault that begins after the failure cannot have caused it, and is removed without a simulation.
-    if ("atMs" in fault && fault.atMs > best.endedAtMs) options = withoutDelayOf(fault)(options);
-    else attempt(withoutDelayOf(fault));
-  }
-  for (const removal of bandwidthRemovals(options)) attempt(removal);
+  const { options, run: simpler, hasUntriedFaults } = simplify(run, budget);
   const system = participantsOf(options, "as simulated");
   const participants = { ...system, timing: { ...system.timing!, hasUntriedFaults } };
   if (options === run.options) return { ...original, participants };
-  const { start, lines } = transcribe(best.trace, participants);
+  const { start, lines } = transcribe(simpler.trace, participants);
   const failing = reproduceFailure(participants, start, lines);
   return failing?.wrong.name === original.failing.wrong.name ? { participants, failing } : original;
+}
+
+/** Tries one removal at a time: each fault's delay, beginning with the last fault, and then each bandwidth limit. */
+function simplify(run: Run, budget: ShrinkBudget): Simplified {
+  let best: Simplified = { options: run.options, run, hasUntriedFaults: false };
+  for (const fault of (run.options.faults ?? []).filter(changesTimes).toReversed()) {
+    const remove = withoutDelayOf(fault);
+    // A fault that begins after the failure cannot have caused it, and is removed without a simulation.
+    const isTooLate = "atMs" in fault && fault.atMs > best.run.endedAtMs;
+    best = isTooLate ? { ...best, options: remove(best.options) } : tryRemoval(best, remove, run, budget);
+  }
+  for (const remove of bandwidthRemovals(best.options)) best = tryRemoval(best, remove, run, budget);
+  return best;
+}
+
+/** Keeps the removal only if the simulation then still fails as the `original` run did. */
+function tryRemoval(best: Simplified, remove: Removal, original: Run, budget: ShrinkBudget): Simplified {
+  // A run that no longer fails might go on for ever, so stop it after about twice the original's events.
+  const maxEvents = Math.floor(Math.min(2 * original.events + 20, budget.movesMax - budget.played));
+  if (best.hasUntriedFaults || maxEvents <= best.run.events) return { ...best, hasUntriedFaults: true };
+  const options = remove(best.options);
+  const run = trySimulate({ ...options, maxEvents });
+  budget.played += run?.events ?? maxEvents;
+  return run && failureOf(run) === failureOf(original) ? { ...best, options, run } : best;
 }
 
 const failureOf = ({ violation, failure }: Run): string | undefined => violation?.property ?? failure?.reason;

@@ -1,7 +1,7 @@
 /** A worker thread of `distlab seeds`: loads the user's file, and checks the seeds that the main thread sends. */
 import { parentPort, workerData } from "node:worker_threads";
 import { absence, replayCell, checkSeeds, checkSeedsWithin, SeedsReport, spaceTime } from "distlab";
-import type { OptionsCode, CheckSeedsOptions } from "distlab";
+import type { OptionsCode, CheckSeedsOptions, SeedChunk } from "distlab";
 import { seedOptionsWithAdversary } from "./user-file/adversary";
 import { loadUserFile, seedOptionsOf, messageWithLine } from "./user-file/load";
 import type { UserFile } from "./user-file/load";
@@ -22,15 +22,9 @@ export interface SeedsWorkerData {
 
 const task = workerData as SeedsWorkerData;
 
-/** Some of the seeds. Only the chunk with the first busy seed has `all` longer runs, as if there were one list. */
-export interface Chunk {
-  readonly seeds: readonly number[];
-  readonly longerRuns: "all" | "share";
-}
-
 /** A request to a thread. For a report, it first shrinks the failing runs of `seedsToShrink`. */
 export type SeedsRequest =
-  | ({ readonly kind: "check" } & Chunk)
+  | ({ readonly kind: "check" } & SeedChunk)
   | { readonly kind: "report"; readonly results: SeedResults; readonly seedsToShrink: readonly number[] };
 
 /** The result of checking some seeds, without shrinking: the plain data of a report. */
@@ -74,7 +68,7 @@ let reloading: Pick<CheckSeedsOptions, "reload"> | undefined;
 function handleRequest(request: SeedsRequest, file: UserFile): SeedsResponse {
   const options = { ...optionsOf(file), onProgress: () => undefined };
   if (request.kind === "check") {
-    const { seeds, longerRuns } = request;
+    const { seeds, effort } = request;
     let hasFaults = false;
     const run: CheckSeedsOptions["run"] = (seed) => {
       const simulation = options.run((currentSeed = seed));
@@ -82,10 +76,7 @@ function handleRequest(request: SeedsRequest, file: UserFile): SeedsResponse {
       return simulation;
     };
     reloading ??= reloadOption(task.url, optionsOf);
-    const results: SeedResults = checkSeedsWithin(
-      { ...options, ...reloading, run, seeds, shrink: false },
-      { longerRuns },
-    );
+    const results: SeedResults = checkSeedsWithin({ ...options, ...reloading, run, seeds, shrink: false }, effort);
     currentSeed = undefined;
     const lacksFaults = !hasFaults && allowsFaults(file.setup?.faults);
     return { kind: "checked", ...results, ...(lacksFaults && { doubts: [...(results.doubts ?? []), faultsLeftOut] }) };

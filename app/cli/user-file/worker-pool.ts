@@ -1,14 +1,8 @@
 /** A pool of worker threads that check seeds, one chunk at a time. */
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
-import type {
-  Chunk,
-  SeedsResponse,
-  SeedsRequest,
-  SeedsWorkerData,
-  FormattedReport,
-  SeedResults,
-} from "../seeds-thread";
+import type { SeedChunk } from "distlab";
+import type { SeedsResponse, SeedsRequest, SeedsWorkerData, FormattedReport, SeedResults } from "../seeds-thread";
 import { watchWorkers } from "./watchdog";
 
 /** Makes the error for a thread's failure. `seed` is the one that it was simulating, if any. */
@@ -61,7 +55,10 @@ export class WorkerPool {
   }
 
   /** Checks all chunks, and calls `onResults` with each result. Stops early after `end`. */
-  async checkChunks(chunks: readonly Chunk[], onResults: (results: SeedResults, chunk: Chunk) => void): Promise<void> {
+  async checkChunks(
+    chunks: readonly SeedChunk[],
+    onResults: (results: SeedResults, chunk: SeedChunk) => void,
+  ): Promise<void> {
     let nextChunk = 0;
     const work = async (thread: SeedsWorker): Promise<void> => {
       while (nextChunk < chunks.length && !this.ended) {

@@ -7,10 +7,10 @@ import { performance } from "node:perf_hooks";
 import { getHeapStatistics, setFlagsFromString } from "node:v8";
 import type { Exercise } from "../../lib/course/grading/exercise";
 import { judgeScript } from "../../lib/course/grading/processes/judge";
-import type { JudgeScriptOptions, JudgeMessage } from "../../lib/course/grading/processes/judge";
+import type { AnswerToJudge, ChecksRequest, JudgeMessage } from "../../lib/course/grading/processes/messages";
 
 /** The judge's input, read from stdin. */
-export interface JudgeTask extends Omit<JudgeScriptOptions, "script"> {
+export interface JudgeTask extends Omit<AnswerToJudge, "script">, Pick<ChecksRequest, "drawings"> {
   /** A secret that is new for each run. Every line of the report begins with it. */
   readonly nonce: string;
   /** One person's answers, or some of the course's known mistakes. */

@@ -20,11 +20,14 @@ import { steppedCase } from "./feedback/stepped-case";
 import { withLines } from "./feedback/storyboard-line-numbers";
 import { lastStageToFinish, judgeStages } from "./processes/remaining-runs";
 import type { PassOptions } from "./processes/remaining-runs";
-import type { LabScheduleOptions, StartJudge } from "./processes/parallel-lab-judging";
+import type { LabScheduleOptions } from "./processes/parallel-lab-judging";
 import { judgeComplaints } from "./processes/judge-complaints";
 import { judgeWithLadder } from "./processes/judge-lab-steps";
-import { emptyJudgeReport, tookLonger } from "./processes/messages";
+import { asksForChecks, emptyJudgeReport, tookLonger } from "./processes/messages";
 import type {
+  AnswerToJudge,
+  ChecksRequest,
+  JudgeRequest,
   ChecksModule,
   JudgeReport,
   JudgeLimits,
@@ -147,19 +150,16 @@ function formatNewTypeErrors(diagnostics: readonly TypeFault[], failures: readon
 function judgesOf(
   parts: CheckParts,
   { root, checks }: AnswerToCheck,
-  judgement: Task["judgement"],
+  toJudge: AnswerToJudge,
+  ofChecks: ChecksRequest,
   limits: JudgeLimits,
-): StartJudge {
+): PreparedCheck["start"] {
   let endMs = realMs() + limits.timeMsMax;
-  return async (further, watch) => {
+  return async (request, watch, pass) => {
+    const judgement = { ...toJudge, ...pass, ...(asksForChecks(request) ? { ...ofChecks, ...request } : request) };
     const timeMsMax = Math.max(1, Math.ceil(endMs - realMs()));
-    const report = await parts.judge(
-      { checks, judgement: { ...judgement, ...further } },
-      { ...limits, timeMsMax },
-      root,
-      watch,
-    );
-    if (further.onlySteps) endMs = realMs() + timeMsMax;
+    const report = await parts.judge({ checks, judgement }, { ...limits, timeMsMax }, root, watch);
+    if (request.kind === "steps") endMs = realMs() + timeMsMax;
     // A judge that times out names the time that was left. Report the whole limit instead.
     const left = `the answer ${tookLonger(timeMsMax)}`;
     const whole = `the answer ${tookLonger(limits.timeMsMax)}`;
@@ -190,7 +190,7 @@ export async function checkAnswer(
   const judge = drawings === "none" ? judgeStages : judgeWithTicks;
   const judgePass = (pass: Pick<PassOptions, "isQuick" | "first">): Promise<JudgeReport> =>
     judge(
-      (further, watch) => start({ ...further, isQuick: pass.isQuick }, watch),
+      (request, watch) => start(request, watch, { isQuick: pass.isQuick }),
       exercise,
       { ...options, ...pass },
       checksOf,
@@ -208,7 +208,12 @@ interface PreparedCheck {
   readonly exercise: Outline;
   /** Whether the answer still has the stub's code. */
   readonly untouched: boolean;
-  readonly start: StartJudge;
+  /** A `StartJudge`. `pass` says whether only the first runs are played; default: as the check's options say. */
+  readonly start: (
+    request: JudgeRequest,
+    watch: CheckProgressOptions,
+    pass?: Pick<AnswerToJudge, "isQuick">,
+  ) => Promise<JudgeReport>;
   /** A report's results, with the answer's lines. */
   readonly checksOf: (report: JudgeReport) => readonly CheckResult[];
   /** Scores and explains a report. @param isQuick whether it is of the first runs only */
@@ -239,21 +244,24 @@ async function prepareCheck(
   const compiled = await compilation;
   const instrumented = compiled.kind === "bundled" ? compiled.counted : undefined;
   const { untouched, unwritten } = comparedWithStub(isText ? answer : { ...answer, stub: null });
-  const judgement = {
+  const settings = {
+    seedOffset,
+    checkMsMax: Math.ceil(timeMsMax / 3),
+    ...(exercise.stages && { isQuick: options.isQuick, stage }),
+  };
+  const ofChecks = {
     findsHarm: !untouched && drawings !== "none" && (only ?? verdictOf) === undefined,
     ...(instrumented === undefined ? {} : { counted: instrumented.script, onlyStoryboards: !lines }),
     unwritten: unwritten.map(({ name }) => name),
-    seedOffset,
     drawings,
-    ...(exercise.stages && { isQuick: options.isQuick, stage, seed, kept }),
-    checkMsMax: Math.ceil(timeMsMax / 3),
+    ...(exercise.stages && { seed, kept }),
     ...(only === undefined ? {} : { only }),
     ...(verdictOf === undefined ? {} : { verdictOf }),
   };
-  const start: StartJudge =
+  const start: PreparedCheck["start"] =
     compiled.kind === "refused"
       ? () => Promise.resolve({ ...emptyJudgeReport(), problems: [...compiled.problems] })
-      : judgesOf(parts, answer, { script: compiled.script, ...judgement }, { timeMsMax, memoryMbMax });
+      : judgesOf(parts, answer, { script: compiled.script, ...settings }, ofChecks, { timeMsMax, memoryMbMax });
   const checksOf = (report: JudgeReport): readonly CheckResult[] => resultsOf(report, instrumented?.file);
 
   const resultOf = async (report: JudgeReport, isQuick: boolean): Promise<ExerciseResult> => {
@@ -282,7 +290,7 @@ async function prepareCheck(
     const result = withLabFields(scored, answer.exercise, report);
     const found = { ...seedCaseOf(result, seedOffset), ...report.diagnosis };
     if (untouched) return { ...result, untouched, ...found };
-    const isExplained = judgement.findsHarm && !result.passed && problems.length === 0;
+    const isExplained = ofChecks.findsHarm && !result.passed && problems.length === 0;
     const diagnosis = isExplained ? withSourceSlip(found, answer, await diagnostics, stubSlip(unwritten)) : {};
     return withDiagnosis(result, exercise.hintTies, diagnosis);
   };

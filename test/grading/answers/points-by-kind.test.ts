@@ -4,7 +4,7 @@ import { always, grading, type AnyProtocol } from "distlab";
 import { assignmentNotebook } from "../../../app/classroom/nbgrader-assignments";
 import { autograder } from "../../../app/classroom/portable/classroom50";
 import { gradescopeFiles } from "../../../app/classroom/portable/gradescope";
-import { coreOf } from "../../../lib/course/grading/processes/messages";
+import { coreOf, type ChecksRequest } from "../../../lib/course/grading/processes/messages";
 import { judgeLab, type StartJudge } from "../../../lib/course/grading/processes/parallel-lab-judging";
 import { challenges } from "../../../lib/course/labs/challenges/judge";
 import { costOf } from "../../../lib/load/price-list";
@@ -127,7 +127,8 @@ test.each([
   [[1, 1, 4], 1],
 ])("a lab whose stages would earn %j gets %i points, whichever is checked first", async (earned, points) => {
   const outline = { ...lab, checks: lab.checks.map((check) => ({ ...check, partCounts: [1, 1] as const })) };
-  const start: StartJudge = async ({ fromStage = 1, stage }) => {
+  const start: StartJudge = async (request) => {
+    const { fromStage = 1, stage } = request as ChecksRequest;
     const checks = labResult(earned).checks.slice(fromStage - 1, stage);
     const results = checks.filter((_, index) => checks.slice(0, index).every(({ passed }) => passed));
     return { results, problems: [], printed: [], unfinished: [] };
@@ -143,14 +144,15 @@ test.each(["fails", "kills its core"])("of a lab's shared runs, only those befor
   const partsOf = (stage: number): string[] => Array.from({ length: 100 }, (_, index) => `${stage}/${index}`);
   const empty = { results: [], problems: [], printed: [], unfinished: [] };
   const taken: unknown[] = [];
-  const start: StartJudge = async ({ share, fromStage = 1, finished }, { onPart }) => {
-    if (share === undefined) {
+  const start: StartJudge = async (request, { onPart }) => {
+    if (request.kind !== "share") {
+      const { fromStage = 1, finished } = request as ChecksRequest;
       taken.push(finished);
       return { ...empty, results: [labResult([4, 1, 4]).checks[fromStage - 1]!] };
     }
-    for (const stage of share.stages)
+    for (const stage of request.stages)
       for (const [index, part] of partsOf(stage).entries()) {
-        if (coreOf(stage, index, share.cores) !== share.core) continue;
+        if (coreOf(stage, index, request.cores) !== request.core) continue;
         if (part === "2/41") return how === "fails" ? empty : Promise.reject(new Error("killed"));
         onPart!(stage, index, part);
       }

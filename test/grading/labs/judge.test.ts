@@ -268,10 +268,10 @@ test("cores share a stage's parts, and each stops at its first part that fails",
   const confinement = { load: () => ({}), withTimeLimit: (_ms: number, run: () => unknown) => run() };
   const reportedBy = (core: number, isQuick: boolean): unknown[] => {
     const reported: unknown[] = [];
-    const share = { stages: [1], core, cores: 2 };
+    const share = { kind: "share", stages: [1], core, cores: 2 } as const;
     judgeScript(
       { ...lab, checks: [check] } as unknown as grading.Exercise,
-      { script: "", seedOffset: 0, drawings: "none", checkMsMax: 1000, share, isQuick },
+      { script: "", seedOffset: 0, checkMsMax: 1000, ...share, isQuick },
       (message) => message.kind === "part" && reported.push([message.index, message.part]),
       confinement as unknown as Confinement,
     );

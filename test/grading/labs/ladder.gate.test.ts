@@ -203,8 +203,11 @@ describe("a check", () => {
   });
 
   test("says why the steps could not be played", async () => {
-    const start: StartJudge = ({ onlySteps }) =>
-      Promise.resolve({ ...emptyJudgeReport(), unfinished: onlySteps ? ["their runs took longer than 1 s"] : [] });
+    const start: StartJudge = ({ kind }) =>
+      Promise.resolve({
+        ...emptyJudgeReport(),
+        unfinished: kind === "steps" ? ["their runs took longer than 1 s"] : [],
+      });
     const { ladderProblem } = await judgeWithLadder(start, grading.loadExercise(root, id), {}, () => []);
     const { ladder: _ladder, ...result } = await check(programOf(2), 1);
     expect(grading.explainResult({ ...result, ladderProblem: ladderProblem! })).toContain(

@@ -7,6 +7,7 @@ import { ticksOf } from "../complaints";
 import type { Outline } from "../score";
 import type { LadderStep } from "../result";
 import type { JudgeReport } from "./messages";
+import { withCheckOptions } from "./parallel-lab-judging";
 import type { StartJudge } from "./parallel-lab-judging";
 import { judgeStages } from "./remaining-runs";
 import type { PassOptions, ResultsOf } from "./remaining-runs";
@@ -20,7 +21,7 @@ export async function judgeComplaints(
   resultsOf: ResultsOf,
 ): Promise<JudgeReport> {
   // A run that was kept from an earlier check could be shown in place of the first that fails.
-  const withoutKeptRuns: StartJudge = (further, watch) => start({ ...further, kept: undefined }, watch);
+  const withoutKeptRuns = withCheckOptions(start, { kept: undefined });
   const { ladder: _ofFirstPass, ...report } = await judgeStages(
     withoutKeptRuns,
     exercise,

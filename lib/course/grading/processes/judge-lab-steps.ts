@@ -51,7 +51,7 @@ async function playSteps(
   signal: AbortSignal | undefined,
 ): Promise<readonly StepResult[] | string> {
   const steps = stepsOf(stages);
-  const { stepVerdicts, problems, unfinished } = await start({ onlySteps: true }, { signal });
+  const { stepVerdicts, problems, unfinished } = await start({ kind: "steps" }, { signal });
   if (stepVerdicts?.length !== steps.length) return unfinished[0] ?? problems[0] ?? "their runs gave no verdict";
   return steps.map(({ hints: _hints, ...step }, index) => ({ ...step, ...stepVerdicts[index]! }));
 }

@@ -17,9 +17,7 @@ import { runChecks, withStepBudget } from "../checks/run-checks";
 import type { Failure } from "../checks/run-checks";
 import { upToStage } from "../score";
 import { coreOf } from "./messages";
-import type { JudgeScriptOptions, JudgeMessage } from "./messages";
-
-export type { JudgeScriptOptions, JudgeMessage } from "./messages";
+import type { AnswerToJudge, ChecksRequest, JudgeMessage, JudgeScriptOptions, ShareRequest } from "./messages";
 
 /** The sandbox that loads an answer, and its time limit. */
 export interface Confinement {
@@ -30,22 +28,39 @@ export interface Confinement {
 
 const realmConfinement: Confinement = { load: realmAnswer, withTimeLimit };
 
-/**
- * Judges a compiled answer, and reports the results through `report`. The answer's errors are never thrown. Among the
- * options, `counted` is the answer's script with coverage counters, and `kept` holds earlier failures to replay.
- */
+/** Judges a compiled answer, and reports the results through `report`. The answer's errors are never thrown. */
 export function judgeScript(
   exercise: Exercise,
   judgement: JudgeScriptOptions,
   report: (message: JudgeMessage) => void,
   confinement: Confinement = realmConfinement,
 ): void {
-  if (judgement.share || judgement.onlySteps) {
-    const play = judgement.share ? playShare : playSteps;
-    play(exercise, judgement, report, confinement);
-    return report({ kind: "done" });
-  }
-  const { script, counted, seedOffset, drawings, only, verdictOf, checkMsMax, isQuick, stage, seed, kept } = judgement;
+  if (judgement.kind === "share") playShare(exercise, judgement, report, confinement);
+  else if (judgement.kind === "steps") playSteps(exercise, judgement, report, confinement);
+  else playChecks(exercise, judgement, report, confinement);
+  report({ kind: "done" });
+}
+
+/** Among the options, `counted` is the answer's script with coverage counters, and `kept` has earlier failures to replay. */
+function playChecks(
+  exercise: Exercise,
+  judgement: AnswerToJudge & ChecksRequest,
+  report: (message: JudgeMessage) => void,
+  confinement: Confinement,
+): void {
+  const {
+    script,
+    counted,
+    seedOffset,
+    drawings = "smallest",
+    only,
+    verdictOf,
+    checkMsMax,
+    isQuick,
+    stage,
+    seed,
+    kept,
+  } = judgement;
   const unfinished = new Set<string>();
   const timedExercise = withLimits(
     withShownFailure(withStepRuns(upToStage(exercise, stage), judgement), judgement),
@@ -98,13 +113,12 @@ export function judgeScript(
     else if (error instanceof TakesTooLong) report({ kind: "unfinished", what: `loading the answer ${error.message}` });
     else throw error;
   }
-  report({ kind: "done" });
 }
 
 /** Plays all steps of a lab. */
 function playSteps(
   exercise: Exercise,
-  { script, stage, checkMsMax }: JudgeScriptOptions,
+  { script, stage, checkMsMax }: AnswerToJudge,
   report: (message: JudgeMessage) => void,
   confinement: Confinement,
 ): void {
@@ -123,7 +137,7 @@ function playSteps(
 }
 
 /** The exercise with the same verdicts, in which a failed stage shows the run of its failed step. */
-function withStepRuns(exercise: Exercise, { stepSeeds = {}, seedOffset }: JudgeScriptOptions): Exercise {
+function withStepRuns(exercise: Exercise, { stepSeeds = {}, seedOffset }: AnswerToJudge & ChecksRequest): Exercise {
   const checks = exercise.checks.map((check): Check => {
     const seed = stepSeeds[check.stage ?? 0];
     if (seed === undefined || check.playSteps === undefined) return check;
@@ -146,7 +160,7 @@ function withStepRuns(exercise: Exercise, { stepSeeds = {}, seedOffset }: JudgeS
 }
 
 /** The exercise with the same verdicts, in which the failure that is `shown` already is not explained again. */
-function withShownFailure(exercise: Exercise, { shown }: JudgeScriptOptions): Exercise {
+function withShownFailure(exercise: Exercise, { shown }: ChecksRequest): Exercise {
   const checks = exercise.checks.map((check): Check => {
     if (check.name !== shown?.check) return check;
     const run = (answer: Answer, setting: Setting): Outcome => {
@@ -163,11 +177,10 @@ function withShownFailure(exercise: Exercise, { shown }: JudgeScriptOptions): Ex
 /** Plays the parts (`StagePart`) of a lab that `coreOf` gives to this core, and ends at the first that fails. */
 function playShare(
   { checks, exports }: Exercise,
-  { script, share, seedOffset, checkMsMax, isQuick = false }: JudgeScriptOptions,
+  { script, stages, core, cores, seedOffset, checkMsMax, isQuick = false }: AnswerToJudge & ShareRequest,
   report: (message: JudgeMessage) => void,
   confinement: Confinement,
 ): void {
-  const { stages, core, cores } = share!;
   const passes = (answer: JudgedAnswer, stage: number): boolean => {
     const check = checks.findLast((one) => one.stage === stage)!;
     const play = check.parts!(answer, { seedOffset, exports, isQuick });
@@ -194,7 +207,7 @@ function playShare(
 function reportCases(
   failures: readonly Failure[],
   copies: Copies,
-  { onlyStoryboards = false }: JudgeScriptOptions,
+  { onlyStoryboards = false }: ChecksRequest,
   report: (message: JudgeMessage) => void,
 ): void {
   for (const failure of failures) {

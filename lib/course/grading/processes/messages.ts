@@ -41,14 +41,36 @@ export interface CheckProgressOptions {
   readonly signal?: AbortSignal | undefined;
   /** Receives the result of each check that fails, as soon as the judge reports it. */
   readonly onFailure?: (result: CheckResult) => void;
-  /** Receives each part that the judge of a `share` has played. */
+  /** Receives each part that the judge of a `ShareRequest` has played. */
   readonly onPart?: (stage: number, index: number, part: StagePart) => void;
 }
 
-/** A compiled answer and the options for judging it. */
-export interface JudgeScriptOptions extends StageCheckOptions {
+/** What a judge needs for every kind of request. */
+export interface AnswerToJudge extends Pick<StageCheckOptions, "stage" | "isQuick"> {
   /** The compiled answer, from `bundleAnswer`. */
   readonly script: string;
+  /** Added to all seeds. */
+  readonly seedOffset: number;
+  /** The timeout of one check. A check that exceeds it counts as not judged, since the machine may just be busy. */
+  readonly checkMsMax: number;
+}
+
+/** Which checks a judge runs. Default: all. */
+interface CheckSelection extends Pick<StageCheckOptions, "stage" | "seed" | "kept"> {
+  /** The name of the one check that is to be run. */
+  readonly only?: string;
+  /** The name of the one check whose verdict is wanted, without any explanation. */
+  readonly verdictOf?: string;
+  /** The number of the first stage to check. Default 1. */
+  readonly fromStage?: number;
+  /** If one stage is checked: its first parts, which other judges have played. */
+  readonly finished?: readonly StagePart[];
+}
+
+/** What a judge finds out about a failure. */
+interface FailureFeedback {
+  /** Which failing runs get a diagram; "smallest" is the one with the fewest events, and the default. */
+  readonly drawings?: "none" | "smallest" | "all";
   /** The answer compiled with coverage counters, if feedback should show which lines ran. */
   readonly counted?: string;
   /** Whether to find source lines only for storyboards (the key steps of a lab's failing run), not for cases. */
@@ -57,29 +79,37 @@ export interface JudgeScriptOptions extends StageCheckOptions {
   readonly findsHarm?: boolean;
   /** The names of the functions that are still the stub. */
   readonly unwritten?: readonly string[];
-  /** Added to all seeds. */
-  readonly seedOffset: number;
-  /** Which failing runs get a diagram; "smallest" is the one with the fewest events. */
-  readonly drawings: "none" | "smallest" | "all";
-  /** The name of the one check that is to be run. */
-  readonly only?: string;
-  /** The name of the one check whose verdict is wanted, without any explanation. */
-  readonly verdictOf?: string;
-  /** The timeout of one check. A check that exceeds it counts as not judged, since the machine may just be busy. */
-  readonly checkMsMax: number;
-  /** The number of the first stage to check. Default 1. */
-  readonly fromStage?: number;
-  /** If one stage is checked: its first parts, which other judges have played. */
-  readonly finished?: readonly StagePart[];
-  /** Asks only for the verdicts on a lab's steps. */
-  readonly onlySteps?: boolean;
   /** By stage: the seed of a failed step, whose run is shown if the stage fails. */
   readonly stepSeeds?: { readonly [stage: number]: number };
   /** The check whose failure the first pass has explained. In a repair, `trials` are those of the failed complaint. */
   readonly shown?: { readonly check: string; readonly trials?: readonly number[] | undefined };
-  /** Asks for no verdict, but for one core's parts of these stages, up to the first that fails. */
-  readonly share?: { readonly stages: readonly number[]; readonly core: number; readonly cores: number };
 }
+
+/** Asks for the checks' results. A request without a `kind` is of this one. */
+export interface ChecksRequest extends CheckSelection, FailureFeedback {
+  readonly kind?: "checks";
+}
+
+/** Asks only for the verdicts on a lab's steps. */
+interface StepsRequest {
+  readonly kind: "steps";
+}
+
+/** Asks for no verdict, but for one core's parts of these stages, up to the first that fails. */
+export interface ShareRequest {
+  readonly kind: "share";
+  readonly stages: readonly number[];
+  readonly core: number;
+  readonly cores: number;
+}
+
+export type JudgeRequest = ChecksRequest | StepsRequest | ShareRequest;
+
+/** A compiled answer, and what is asked about it. */
+export type JudgeScriptOptions = AnswerToJudge & JudgeRequest;
+
+export const asksForChecks = (request: JudgeRequest): request is ChecksRequest =>
+  (request.kind ?? "checks") === "checks";
 
 /** The core that plays the `StagePart` of this index. Adding `stage` rotates part 0, the long exhaustive search. */
 export const coreOf = (stage: number, index: number, cores: number): number => (stage + index) % cores;
@@ -133,7 +163,7 @@ export interface JudgeReport {
   /** The failing cases, by check name. */
   cases?: ReadonlyMap<string, unknown>;
   diagnosis?: Diagnosis;
-  /** The verdicts on a lab's steps, if the task had `onlySteps`. */
+  /** The verdicts on a lab's steps, for a `StepsRequest`. */
   stepVerdicts?: readonly StepVerdict[];
   ladder?: Ladder;
   ladderProblem?: string;

@@ -8,11 +8,17 @@
 import type { StagePart } from "../../labs/judge/worker-results";
 import type { CheckProgress, CheckResult } from "../result";
 import type { Outline } from "../score";
-import { coreOf } from "./messages";
-import type { CheckProgressOptions, JudgeReport, JudgeScriptOptions, StageCheckOptions } from "./messages";
+import { asksForChecks, coreOf } from "./messages";
+import type { CheckProgressOptions, ChecksRequest, JudgeReport, JudgeRequest, StageCheckOptions } from "./messages";
 
-/** Starts a judge of the answer, with these further options. */
-export type StartJudge = (options: Partial<JudgeScriptOptions>, watch: CheckProgressOptions) => Promise<JudgeReport>;
+/** Starts a judge of the answer. A request for checks adds to the options with which the answer is being checked. */
+export type StartJudge = (request: JudgeRequest, watch: CheckProgressOptions) => Promise<JudgeReport>;
+
+/** Like `start`, but each request for checks has these options. */
+export const withCheckOptions =
+  (start: StartJudge, options: ChecksRequest): StartJudge =>
+  (request, watch) =>
+    start(asksForChecks(request) ? { ...request, ...options } : request, watch);
 
 /** How the work on a lab is arranged. Neither option changes the result. */
 export interface LabScheduleOptions {
@@ -49,7 +55,7 @@ class SharedParts {
         this.endedCores.add(core);
         this.onChange();
       };
-      void start({ share: { stages, core, cores } }, { onPart, signal: this.stopper.signal }).then(onEnd, onEnd);
+      void start({ kind: "share", stages, core, cores }, { onPart, signal: this.stopper.signal }).then(onEnd, onEnd);
     }
   }
 
@@ -121,10 +127,7 @@ class LabProgress {
   }
 }
 
-type JudgeLabOptions = LabScheduleOptions &
-  StageCheckOptions &
-  CheckProgressOptions &
-  Pick<JudgeScriptOptions, "stepSeeds">;
+type JudgeLabOptions = LabScheduleOptions & StageCheckOptions & CheckProgressOptions & Pick<ChecksRequest, "stepSeeds">;
 
 /** The stages that one judge gives its verdict on. */
 interface Turn {

@@ -8,12 +8,12 @@ import type { CheckResult } from "../result";
 import type { Outline } from "../score";
 import { upToStage } from "../score";
 import { complaintsOf } from "../stages";
-import type { CheckProgressOptions, JudgeReport, JudgeScriptOptions, StageCheckOptions } from "./messages";
-import { hasPassed, isLab, judgeLab } from "./parallel-lab-judging";
+import type { CheckProgressOptions, ChecksRequest, JudgeReport, StageCheckOptions } from "./messages";
+import { hasPassed, isLab, judgeLab, withCheckOptions } from "./parallel-lab-judging";
 import type { LabScheduleOptions, StartJudge } from "./parallel-lab-judging";
 
 export interface PassOptions
-  extends LabScheduleOptions, StageCheckOptions, CheckProgressOptions, Pick<JudgeScriptOptions, "stepSeeds"> {
+  extends LabScheduleOptions, StageCheckOptions, CheckProgressOptions, Pick<ChecksRequest, "stepSeeds"> {
   /** The report of the first pass, if this is the second. */
   readonly first?: JudgeReport | undefined;
 }
@@ -77,7 +77,7 @@ export async function judgeStages(
   const complaints = complaintsOf(exercise.stages);
   const shown = isLab(exercise) &&
     failure && { check: failure.name, trials: complaintOfSeed(complaints, failure)?.group };
-  const rest = await judgeUpTo(last, (further, watch) => start({ ...further, ...(shown && { shown }) }, watch));
+  const rest = await judgeUpTo(last, shown ? withCheckOptions(start, { shown }) : start);
 
   const results = latestResults(rest);
   const endsAtShownFailure = last < open ? hasPassed(rest) : results.some(({ isShown }) => isShown);

@@ -15,7 +15,7 @@ import { rememberRun } from "./player/recent";
 import { paint } from "./space/paint";
 import type { Plan } from "./space/coordinates";
 import { layoutOf } from "./space/coordinates";
-import type { Story } from "./space/items";
+import type { SpaceTimeStory } from "./space/items";
 import { storyOf, within } from "./space/items";
 import { eventsOf, textOf } from "./space/text";
 import { valuesLabel, withoutHidden, withTimerLabels, withValues } from "./space/values";
@@ -124,7 +124,12 @@ interface TimeWindow {
  * Shrinks a window to about `maxEvents` messages, marks (symbols for events such as crashes) and operations (`bars`).
  * Simultaneous ones are never separated.
  */
-function limitWindow(story: Story, window: TimeWindow, maxEvents: number, part: "beginning" | "end"): TimeWindow {
+function limitWindow(
+  story: SpaceTimeStory,
+  window: TimeWindow,
+  maxEvents: number,
+  part: "beginning" | "end",
+): TimeWindow {
   const times = [
     ...story.messages.map(({ sentAt }) => sentAt),
     ...story.marks.map(({ at }) => at),

@@ -1,6 +1,6 @@
 /**
- * `Story` is what a narrated player adds around its drawing: the rules and the sentence above it (`head`), and Back,
- * Next and *Try it* below it (`foot`). A "stop" is a moment at which the player waits and shows a sentence. `Story`
+ * `PlayerStory` is what a narrated player adds around its drawing: the rules and the sentence above it (`head`), and Back,
+ * Next and *Try it* below it (`foot`). A "stop" is a moment at which the player waits and shows a sentence. `PlayerStory`
  * tracks the current stop, and paces the playback to the next one.
  */
 import { splitAtBrokenRule, splitAtNames, type Stop } from "../../../lib/draw/narration/model";
@@ -35,7 +35,7 @@ interface Journey {
   elapsed: number;
 }
 
-export class Story {
+export class PlayerStory {
   readonly head: HTMLElement;
   readonly foot: HTMLElement;
   readonly #buttons = new StopButtons((direction) =>

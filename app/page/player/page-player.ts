@@ -28,7 +28,7 @@ import { PlayerShell } from "./shell";
 import { locateMarkedEvents, sliderFractionOf, sliderValue, type MarkedEvent } from "./slider-positions";
 import { StepFigure } from "./step-figure";
 import { isPresenting, onStopKey } from "./back-next-buttons";
-import { Story } from "./narration";
+import { PlayerStory } from "./narration";
 import { hitTest, type TargetHit } from "./hit-testing";
 
 export { PlayerContextMenu } from "./context-menu";
@@ -57,7 +57,7 @@ export class PagePlayer extends Player {
     play: () => this.play(),
   });
   /** The sentences and controls of a narrated run. */
-  private readonly story: Story | undefined;
+  private readonly story: PlayerStory | undefined;
   private isDestroyed = false;
   private readonly viewSwitch: ViewSwitch;
   private readonly resizeObserver = new ResizeObserver(() => requestAnimationFrame(() => this.redrawIfResized()));
@@ -112,8 +112,8 @@ export class PagePlayer extends Player {
     this.resizeObserver.observe(this.root);
   }
 
-  private createStory(saved: SavedPlayerState["story"]): Story {
-    const story: Story = new Story(this.original, {
+  private createStory(saved: SavedPlayerState["story"]): PlayerStory {
+    const story: PlayerStory = new PlayerStory(this.original, {
       move: (direction) => {
         if (this.moveByStop(direction)) this.hooks.onPlay?.();
       },
@@ -176,7 +176,7 @@ export class PagePlayer extends Player {
   }
 
   /** Advances on the way to a stop. Returns whether the player has arrived. */
-  private travel(story: Story, seconds: number): boolean {
+  private travel(story: PlayerStory, seconds: number): boolean {
     const { steps } = this.model;
     const { to } = story.journey!;
     const at = story.travel(seconds);

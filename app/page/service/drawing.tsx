@@ -6,7 +6,7 @@ import { paintChart, secondAt } from "../../../lib/load/picture/chart";
 import { paintDiagram } from "../../../lib/load/picture/diagram";
 import { paintDots } from "../../../lib/load/picture/dots";
 import { paintLegend } from "../../../lib/load/picture/legend";
-import { stageOf, type Stage } from "../../../lib/load/picture/animation";
+import { stageOf, type AnimationStage } from "../../../lib/load/picture/animation";
 import { MovingDots } from "./moving-dots";
 import type { Rerun, ServiceSession } from "./session";
 
@@ -27,7 +27,7 @@ interface Properties {
 }
 
 interface StageProperties extends Properties {
-  readonly stage: Stage;
+  readonly stage: AnimationStage;
 }
 
 /** The requests' dots as SVG shapes, which print sharply. During playback, `MovingDots` draws them instead. */
@@ -131,7 +131,7 @@ export function ServiceDrawing(properties: Properties): JSX.Element {
   const model = session.current.value;
   const { now, before, minHeight } = useMemo(() => {
     const stages = { now: stageOf(model, width), before: model.before && stageOf(model, width, true) };
-    const heightOf = (stage: Stage): string =>
+    const heightOf = (stage: AnimationStage): string =>
       `min(${stage.height}px, var(--tallest, 999em)) + ${paintLegend(stage, 0).height + paintChart(stage, 0).height}px`;
     // An earlier design gets as much room as this one, so that the page below stays in its place.
     return { ...stages, minHeight: stages.before && `max(${heightOf(stages.before)}, ${heightOf(stages.now)})` };

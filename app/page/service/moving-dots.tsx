@@ -3,7 +3,7 @@ import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { colourValue, drawnColours } from "../../../lib/draw/theme";
 import { allGlyphs, marksAt, paintGlyphs, type Glyph } from "../../../lib/load/picture/dots";
-import type { Stage } from "../../../lib/load/picture/animation";
+import type { AnimationStage } from "../../../lib/load/picture/animation";
 import type { Clock } from "./playback-clock";
 
 /** Every mark fits within this distance of its centre. */
@@ -33,7 +33,7 @@ function spriteOf(glyph: Glyph, scale: number, palette: ReadonlyMap<unknown, str
   return sprite;
 }
 
-export function MovingDots({ clock, stage }: { readonly clock: Clock; readonly stage: Stage }): JSX.Element {
+export function MovingDots({ clock, stage }: { readonly clock: Clock; readonly stage: AnimationStage }): JSX.Element {
   const element = useRef<HTMLCanvasElement>(null);
   useLayoutEffect(() => {
     const canvas = element.current!;

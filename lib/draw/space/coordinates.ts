@@ -13,7 +13,7 @@ import type { Scale } from "./scale";
 import { scaleOf, ticksOf } from "./scale";
 import { describe } from "./sentence";
 import { wallNotes, wallsOf } from "./walls";
-import type { Copy, Message, Story } from "./items";
+import type { Copy, Message, SpaceTimeStory } from "./items";
 import type { Plan, ScaledPlan } from "./shown";
 
 export type { Plan } from "./shown";
@@ -239,7 +239,7 @@ export function drawnCopies({ story, nodes, from, to }: Plan): readonly DrawnCop
 }
 
 /** The gap between the centre of a lifeline and the end of an arrow, which depends on the lifeline's thickness. */
-function lifelineOffset(story: Story, node: NodeId, at: number): number {
+function lifelineOffset(story: SpaceTimeStory, node: NodeId, at: number): number {
   let weight = "thin";
   for (const stretch of story.stretches) if (stretch.node === node && stretch.from <= at) weight = stretch.weight;
   return weight === "thick" ? 5 : weight === "dashed" ? 4 : weight === "down" ? 7 : 2;
@@ -324,7 +324,7 @@ const lossReasons: { readonly [fate in Copy["fate"]]?: string } = {
   down: ": its receiver is down",
 };
 
-function messageTitle(story: Story, message: Message, copy: Copy | undefined): string {
+function messageTitle(story: SpaceTimeStory, message: Message, copy: Copy | undefined): string {
   const sendText = `${message.from} → ${message.to} at ${timeText(story.time, message.sentAt)}: ${formatKindAndFields(message.message, 120)}`;
   if (copy === undefined) return `${sendText}; still on its way`;
   const extra = `${message.corrupted ? ", corrupted" : ""}${message.duplicated ? ", duplicated" : ""}`;

@@ -1,5 +1,5 @@
 /**
- * Converts a trace into a `Story` of drawable items: messages and their fates, each node's status over time (up, down,
+ * Converts a trace into a `SpaceTimeStory` of drawable items: messages and their fates, each node's status over time (up, down,
  * paused, leader …), marks, partitions and operations. It has no coordinates.
  */
 import type { Data, NodeId, NodeView } from "../../base/protocol";
@@ -106,7 +106,7 @@ export interface Bar {
   result?: Data;
 }
 
-export interface Story {
+export interface SpaceTimeStory {
   readonly nodes: readonly NodeId[];
   /** The unit of time: milliseconds, or steps of the model checker. */
   readonly time: Trace["time"];
@@ -131,10 +131,10 @@ export function weightOf(role: string | undefined): Weight {
   return role === "candidate" ? "dashed" : "thin";
 }
 
-const storyCache = new WeakMap<Traced, Story>();
+const storyCache = new WeakMap<Traced, SpaceTimeStory>();
 
 /** Builds a run's story, and caches it. */
-export function storyOf(run: Traced): Story {
+export function storyOf(run: Traced): SpaceTimeStory {
   const cached = storyCache.get(run);
   if (cached) return cached;
   const builder = new StoryBuilder(run);
@@ -145,7 +145,7 @@ export function storyOf(run: Traced): Story {
 }
 
 /** The part of a story that is visible between two times. */
-export function within(story: Story, from: number, to: number): Story {
+export function within(story: SpaceTimeStory, from: number, to: number): SpaceTimeStory {
   const overlaps = (interval: { readonly from: number; readonly to: number }): boolean =>
     interval.to >= from && interval.from <= to;
   return {
@@ -343,7 +343,7 @@ class StoryBuilder {
     bar.result = event.result;
   }
 
-  build(): Story {
+  build(): SpaceTimeStory {
     return {
       nodes: this.trace.nodes,
       time: this.trace.time,

@@ -1,6 +1,6 @@
 /** The title and alt text of a space-time diagram. */
 import { count, list } from "../words";
-import type { Mark, Story } from "./items";
+import type { Mark, SpaceTimeStory } from "./items";
 import type { Plan } from "./shown";
 
 const maxDescribedEvents = 12;
@@ -31,7 +31,10 @@ function formatTime(at: number): string {
   return String(Number(at.toFixed(1)));
 }
 
-function sentenceOf({ time }: Story, { kind, node, at, text, words: decisionText = `decides ${text}` }: Mark): string {
+function sentenceOf(
+  { time }: SpaceTimeStory,
+  { kind, node, at, text, words: decisionText = `decides ${text}` }: Mark,
+): string {
   const when = time === "ms" ? `at ${formatTime(at)} ms` : `in step ${at}`;
   switch (kind) {
     case "crash":

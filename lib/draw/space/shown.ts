@@ -5,14 +5,14 @@
 import type { NodeId } from "../../base/protocol";
 import type { Lane, PlacedWall } from "./layout";
 import type { Scale } from "./scale";
-import type { Message, Story } from "./items";
+import type { Message, SpaceTimeStory } from "./items";
 
 /** Validated options with all defaults filled in. */
 export interface Plan {
   /** The run's drawable items: messages, lifelines, event marks, partitions and operations. */
-  readonly story: Story;
+  readonly story: SpaceTimeStory;
   /** Another run that is drawn to the same scale. */
-  readonly beside?: Story;
+  readonly beside?: SpaceTimeStory;
   /** The start of the drawn time window; `to` is its end. */
   readonly from: number;
   readonly to: number;

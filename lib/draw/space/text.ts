@@ -7,7 +7,7 @@ import { padEnd, padStart } from "../measure";
 import { operation as formatOperation, formatCompactData, list, number, formatKindAndFields, timeText } from "../words";
 import type { Plan } from "./coordinates";
 import { describe } from "./sentence";
-import type { Copy, Mark, Message, Story, Weight } from "./items";
+import type { Copy, Mark, Message, SpaceTimeStory, Weight } from "./items";
 
 interface TextLine {
   readonly at: number;
@@ -103,7 +103,7 @@ function drawArrow(characters: string[], { from, to, ends }: NonNullable<TextLin
 }
 
 /** The style of a node's lifeline at a time, from the segments (`stretches`) of that line. */
-function lineStyleAt(story: Story, node: string, at: number): Weight {
+function lineStyleAt(story: SpaceTimeStory, node: string, at: number): Weight {
   let weight: Weight = "thin";
   for (const stretch of story.stretches) if (stretch.node === node && stretch.from <= at) weight = stretch.weight;
   return weight;
@@ -229,7 +229,14 @@ function markLine(mark: Mark, laneOf: ReadonlyMap<string, number>): TextLine {
 }
 
 /** The lines for the start and the end of a partition or a set of cut links. */
-function partitionLines({ event, from, to, isHealed, groups, links }: Story["walls"][number]): readonly TextLine[] {
+function partitionLines({
+  event,
+  from,
+  to,
+  isHealed,
+  groups,
+  links,
+}: SpaceTimeStory["walls"][number]): readonly TextLine[] {
   const linksText = groups
     ? groups.map((group) => group.join(" ")).join(" ‖ ")
     : links.map(([sender, receiver]) => `${sender}→${receiver}`).join(" ");
@@ -249,7 +256,7 @@ function partitionLines({ event, from, to, isHealed, groups, links }: Story["wal
 }
 
 /** The lines for the call and the return of a client's operation. */
-function operationLines(bar: Story["bars"][number], laneOf: ReadonlyMap<string, number>): readonly TextLine[] {
+function operationLines(bar: SpaceTimeStory["bars"][number], laneOf: ReadonlyMap<string, number>): readonly TextLine[] {
   const lane = laneOf.get(bar.client)!;
   const callLine = {
     at: bar.from,

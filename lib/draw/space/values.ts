@@ -1,5 +1,5 @@
 /**
- * Applies the diagram options `values` and `hide` to a run's drawable items (its `Story`): adds the nodes' values
+ * Applies the diagram options `values` and `hide` to a run's drawable items (its `SpaceTimeStory`): adds the nodes' values
  * beside their lifelines, and removes distracting messages, timers and fields.
  */
 import { ownField, sameData } from "../../base/data/data";
@@ -7,7 +7,7 @@ import type { Data, NodeId } from "../../base/protocol";
 import type { Traced } from "../../base/trace/replay";
 import { formatCompactData, list, formatKindAndFields, splitCamelCase } from "../words";
 import { changes } from "./changes";
-import type { Mark, Story } from "./items";
+import type { Mark, SpaceTimeStory } from "./items";
 
 type Fields = { readonly [field: string]: Data };
 
@@ -15,13 +15,13 @@ const isRecord = (value: Data | undefined): value is Fields =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** Replaces the name of each timer that fires by its label. */
-export const withTimerLabels = (story: Story, label: (timer: string) => string): Story => ({
+export const withTimerLabels = (story: SpaceTimeStory, label: (timer: string) => string): SpaceTimeStory => ({
   ...story,
   marks: story.marks.map((mark) => (mark.kind === "timer" ? { ...mark, text: label(mark.text) } : mark)),
 });
 
 /** Removes the messages, timers and message fields whose names are in `hide`. */
-export function withoutHidden(story: Story, hide: readonly string[]): Story {
+export function withoutHidden(story: SpaceTimeStory, hide: readonly string[]): SpaceTimeStory {
   const stripFields = (message: Data): Data => {
     if (!isRecord(message)) return message;
     const fields = Object.entries(message).filter(([name]) => name === "kind" || !hide.includes(name));
@@ -51,7 +51,12 @@ export function valuesLabel(message: Data): string {
  * @param names `count`, or `db.count` for one node; true for all fields
  * @throws RangeError if no node ever has a field of such a name
  */
-export function withValues(story: Story, run: Traced, names: true | readonly string[], from: number): Story {
+export function withValues(
+  story: SpaceTimeStory,
+  run: Traced,
+  names: true | readonly string[],
+  from: number,
+): SpaceTimeStory {
   const unmatchedNames = new Set(names === true ? [] : names);
   const isSelected = (node: NodeId, field: string): boolean => {
     const matchingNames = [field, `${node}.${field}`].filter((name) => names === true || names.includes(name));

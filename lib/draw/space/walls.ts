@@ -5,7 +5,7 @@
 import type { NodeId } from "../../base/protocol";
 import { count, timeText } from "../words";
 import type { PlacedWall } from "./layout";
-import type { Story, Wall } from "./items";
+import type { SpaceTimeStory, Wall } from "./items";
 import type { ScaledPlan } from "./shown";
 
 type BlockedDirections = PlacedWall["ways"];
@@ -94,7 +94,7 @@ export function wallNotes(walls: readonly PlacedWall[]): readonly string[] {
   ];
 }
 
-function wallTitle(story: Story, wall: Wall): string {
+function wallTitle(story: SpaceTimeStory, wall: Wall): string {
   const linkTexts = wall.links.slice(0, 6).map(([from, to]) => `${from}→${to}`);
   const description = wall.groups
     ? `partition ${wall.groups.map((group) => group.join(" ")).join(" | ")}`

@@ -35,7 +35,7 @@ export interface Leg extends Visit {
   readonly reply: { readonly kind: Reply; readonly way: Way; readonly leftMs: Millis } | undefined;
 }
 
-export interface Stage extends SampledRun, Layout {
+export interface AnimationStage extends SampledRun, Layout {
   /** The earlier design's run, unless this is it. */
   readonly before: ServiceResult | undefined;
   /** The runs that share their scales. */
@@ -120,7 +120,7 @@ function jobsPerMarkIn({ boxes }: Layout, runs: readonly ServiceResult[]): numbe
 }
 
 /** @param isBefore whether to stage the model's earlier design */
-export function stageOf(model: ServiceModel, width: number, isBefore = false): Stage {
+export function stageOf(model: ServiceModel, width: number, isBefore = false): AnimationStage {
   const { result, sample } = isBefore ? { result: model.before!, sample: model.beforeSample } : model;
   const compared = model.before ? [model.before, model.result] : [result];
   const layout = layoutOf(result, compared, width);

@@ -9,7 +9,7 @@ import type { Way } from "./geometry";
 import { callsAt, isTakingJobs, sumOf, totalAt } from "./aggregate-results";
 import type { Box, Region } from "./layout";
 import { arrowHead, line, polyline } from "./shapes";
-import type { Stage } from "./animation";
+import type { AnimationStage } from "./animation";
 import { besideAndBack, crossing, edgeDistance, wayBack } from "./request-paths";
 
 /** The callers whose calls arrive on a box's `lane`. Those of "workers" and "primary" have arrows of their own. */
@@ -34,12 +34,12 @@ function onwardAt(box: Box, second: number): number {
 }
 
 /** An arrow's shaft, from 1.6 to 20 pixels wide by its dots per second. It is dashed if it has no traffic. */
-function road({ usersPerDot }: Stage, way: Way, perSecond: number): Shape {
+function road({ usersPerDot }: AnimationStage, way: Way, perSecond: number): Shape {
   const width = tenth(clamp((0.36 * perSecond) / usersPerDot, 1.6, 20));
   return line(polyline(way), "soft", { "stroke-width": width, "stroke-dasharray": perSecond > 0 ? undefined : "4 4" });
 }
 
-function roadsOf(stage: Stage, region: Region, second: number): readonly Shape[] {
+function roadsOf(stage: AnimationStage, region: Region, second: number): readonly Shape[] {
   const boxes = stage.boxes.filter((box) => box.region === region);
   const databases = boxes.filter(({ part }) => part === "db");
   const misses = sumOf(boxes, (box) => (box.part === "cache" ? onwardAt(box, second) : 0));
@@ -60,7 +60,7 @@ function roadsOf(stage: Stage, region: Region, second: number): readonly Shape[]
 /**
  * The way from one box's `exit` to another's. In a narrow picture, the way to the other region follows the left edge.
  */
-export function wayBehind({ flow }: Stage, from: Box, to: Box): Way {
+export function wayBehind({ flow }: AnimationStage, from: Box, to: Box): Way {
   const start = flow.moved(from.exit, flow.isDown ? 26 : 37);
   const end = flow.moved(to.exit, flow.isDown ? 26 : 37);
   const detour = flow.isDown && from.region !== to.region ? [start, end].map(({ y }) => ({ x: edgeDistance, y })) : [];
@@ -68,7 +68,7 @@ export function wayBehind({ flow }: Stage, from: Box, to: Box): Way {
 }
 
 /** The arrows on which rejections and a queue's early replies return. */
-function paintReturns(stage: Stage, second: number): readonly Shape[] {
+function paintReturns(stage: AnimationStage, second: number): readonly Shape[] {
   const { boxes, result } = stage;
   const rejections = boxes
     .filter(({ machines }) => totalAt(machines, "refused", second) > 0)
@@ -84,7 +84,7 @@ function paintReturns(stage: Stage, second: number): readonly Shape[] {
   return [...arrows(rejections, "n2"), ...arrows(receipts, "good")];
 }
 
-export function paintRoads(stage: Stage, second: number): readonly Shape[] {
+export function paintRoads(stage: AnimationStage, second: number): readonly Shape[] {
   const { boxes, regions } = stage;
   const stores = boxes.filter((box) => box.part === "db" && trafficAt([box], second, ["workers"]) > 0);
   const writes = boxes

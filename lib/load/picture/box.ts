@@ -20,7 +20,7 @@ import type { Box } from "./layout";
 import { pitch, queueInset } from "./pixel-sizes";
 import { bold, fitting, label, line, path, polyline } from "./shapes";
 import type { Shapes } from "./shapes";
-import type { Stage } from "./animation";
+import type { AnimationStage } from "./animation";
 import { amount, capitalised, machineName, many, nouns, percent } from "./words";
 
 const shortNouns = { ...nouns, web: "web", cache: "cache" };
@@ -83,7 +83,12 @@ function outline({ part }: Box, area: Area, style: Shape["attributes"]): Shape {
   return element("path", { d: body + arc(1) + arc(-1, 1), ...style });
 }
 
-function paintUtilisation({ hasMetrics }: Stage, { machines, area, part }: Box, second: number, y: number): Shape[] {
+function paintUtilisation(
+  { hasMetrics }: AnimationStage,
+  { machines, area, part }: Box,
+  second: number,
+  y: number,
+): Shape[] {
   const share = Math.min(1, busyAt(machines, second));
   const cores = part === "cache" ? 1 : priceList.sizes[machines[0]!.size!].cores;
   const textRoom = hasMetrics ? 38 : 0;
@@ -98,7 +103,11 @@ function paintUtilisation({ hasMetrics }: Stage, { machines, area, part }: Box, 
 }
 
 /** The queue's name and count, which stand above its jobs, and a line at its limit. */
-function paintQueue({ result, flow, jobsPerMark }: Stage, { machines, area, pile }: Box, second: number): Shape[] {
+function paintQueue(
+  { result, flow, jobsPerMark }: AnimationStage,
+  { machines, area, pile }: Box,
+  second: number,
+): Shape[] {
   const { waiting, state, refused } = machines[0]!;
   const count = waiting[second]!;
   const limit = readParts(result.parts).queue?.maxLength ?? Infinity;
@@ -120,7 +129,7 @@ function paintQueue({ result, flow, jobsPerMark }: Stage, { machines, area, pile
 }
 
 /** A box's name, its captions, and its state or its utilisation. */
-function paintMachines(stage: Stage, box: Box, second: number, fault: MachineState | undefined): Shapes {
+function paintMachines(stage: AnimationStage, box: Box, second: number, fault: MachineState | undefined): Shapes {
   const { result } = stage;
   const { machines, area, part, region } = box;
   const faulty = machines.filter(({ state }) => state[second] === fault).length;
@@ -147,7 +156,7 @@ function paintMachines(stage: Stage, box: Box, second: number, fault: MachineSta
 export const paintQueueFloor = (box: Box): Shape => outline(box, box.area, filled("panel"));
 
 /** @param isChanged whether the earlier design lacked this part, or had it in another form */
-export function paintBox(stage: Stage, box: Box, second: number, isChanged: boolean): Shape {
+export function paintBox(stage: AnimationStage, box: Box, second: number, isChanged: boolean): Shape {
   const { result } = stage;
   const { machines, area, part } = box;
   const isGroup = machines.length > 1;

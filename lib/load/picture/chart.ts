@@ -12,7 +12,7 @@ import { paintNotes } from "./label-placement";
 import type { Note } from "./label-placement";
 import { bold, fromLeft, fromRight, label, line, panel, path, widthOf } from "./shapes";
 import type { Panel } from "./shapes";
-import type { Stage } from "./animation";
+import type { AnimationStage } from "./animation";
 import { amount } from "./words";
 
 const barsHeight = 42;
@@ -54,7 +54,7 @@ const flags: { readonly [Kind in ServiceEvent["kind"]]?: string } = {
 };
 
 /** How the users fared or, if nearly all get a reply in time while jobs pile up, the backlog. */
-function contentOf({ result, before, compared, mostUsers }: Stage): {
+function contentOf({ result, before, compared, mostUsers }: AnimationStage): {
   title: string;
   most: number;
   series: readonly Bars[];
@@ -75,15 +75,15 @@ function contentOf({ result, before, compared, mostUsers }: Stage): {
   return { title: "Users", most: mostUsers, series };
 }
 
-const lengthOf = ({ width, flow }: Stage): number => width - 4 - (flow.isDown ? 0 : headlineWidth);
-const secondsIn = ({ compared }: Stage): number => Math.max(...compared.map(({ seconds }) => seconds));
-const xOf = (stage: Stage, second: number): number => 2 + (second / secondsIn(stage)) * lengthOf(stage);
+const lengthOf = ({ width, flow }: AnimationStage): number => width - 4 - (flow.isDown ? 0 : headlineWidth);
+const secondsIn = ({ compared }: AnimationStage): number => Math.max(...compared.map(({ seconds }) => seconds));
+const xOf = (stage: AnimationStage, second: number): number => 2 + (second / secondsIn(stage)) * lengthOf(stage);
 
 /** The second at a distance from the chart's left edge. */
-export const secondAt = (stage: Stage, x: number): number =>
+export const secondAt = (stage: AnimationStage, x: number): number =>
   clamp(Math.floor(((x - 2) / lengthOf(stage)) * secondsIn(stage)), 0, stage.result.seconds - 1);
 
-function paintBars(stage: Stage, revealed: number): readonly Shape[] {
+function paintBars(stage: AnimationStage, revealed: number): readonly Shape[] {
   const { title, most, series } = contentOf(stage);
   const size = Math.ceil(secondsIn(stage) / mostBars);
   const step = xOf(stage, size) - xOf(stage, 0);
@@ -116,7 +116,7 @@ function paintBars(stage: Stage, revealed: number): readonly Shape[] {
  * The label for what a bar of full height stands for, such as "top of scale: 120 per second". The bars are scaled to
  * fit, so without it more traffic would look the same. A bare number would read as the present rate.
  */
-function scaleOf(stage: Stage): { readonly text: string; readonly area: Area } {
+function scaleOf(stage: AnimationStage): { readonly text: string; readonly area: Area } {
   const { title, most } = contentOf(stage);
   // A narrow chart needs the room for the names of its events.
   const [name, rate] = stage.flow.isDown ? ["scale", "/s"] : ["top of scale", " per second"];
@@ -124,7 +124,7 @@ function scaleOf(stage: Stage): { readonly text: string; readonly area: Area } {
   return { text, area: { x: lengthOf(stage) + 2 - widthOf(text), y: 2, width: widthOf(text), height: 14 } };
 }
 
-function paintEvents(stage: Stage, revealed: number): readonly Shape[] {
+function paintEvents(stage: AnimationStage, revealed: number): readonly Shape[] {
   const events = stage.result.events.filter(({ kind, atMs }) => flags[kind] && atMs < 1000 * (revealed + 1));
   const notes = [...new Map(events.map((event) => [event.atMs, event])).values()].map(({ kind, atMs }): Note => ({
     wordings: [flags[kind]!],
@@ -141,7 +141,7 @@ function paintEvents(stage: Stage, revealed: number): readonly Shape[] {
   ];
 }
 
-function paintTimes(stage: Stage): readonly Shape[] {
+function paintTimes(stage: AnimationStage): readonly Shape[] {
   const step = Math.max(1, roundUp((secondsIn(stage) * leastTimeDistance) / lengthOf(stage)));
   const seconds = Array.from({ length: Math.floor(secondsIn(stage) / step) + 1 }, (_, index) => index * step);
   const labels = seconds.map((second) => {
@@ -153,7 +153,7 @@ function paintTimes(stage: Stage): readonly Shape[] {
 }
 
 /** Beside the chart or, in a narrow picture, in rows below it. The first place always says how the users fare. */
-function paintHeadline({ result, flow, width }: Stage, second: number): readonly Shape[] {
+function paintHeadline({ result, flow, width }: AnimationStage, second: number): readonly Shape[] {
   return headlineAt(result, second).flatMap(({ value, name, tone }, index) => {
     const y = flow.isDown ? namesAt + 26 * (index + 1) : 28 + 46 * index;
     const style = { ...fromRight, ...bold, "font-size": flow.isDown ? 21 : 24 };
@@ -167,7 +167,7 @@ function paintHeadline({ result, flow, width }: Stage, second: number): readonly
  * @param revealed the last second that has a bar. Default: `second`, or the run's last if a verdict tells its ending
  */
 export function paintChart(
-  stage: Stage,
+  stage: AnimationStage,
   second: number,
   revealed = stage.hasMetrics ? stage.result.seconds - 1 : second,
 ): Panel {

@@ -16,7 +16,7 @@ import { paintReplication } from "./replication";
 import { paintRoads } from "./arrows";
 import { layer, line, path, widthOf } from "./shapes";
 import { secondUpTo } from "./animation";
-import type { Stage } from "./animation";
+import type { AnimationStage } from "./animation";
 import { amount, duration, percent } from "./words";
 
 const usersArea = ({ users }: Region): Area => ({ x: users.x - 21, y: users.y - 15, width: 42, height: 30 });
@@ -29,16 +29,17 @@ function paintUsers({ users: { x, y } }: Region): Shape {
 }
 
 /** Where the marks of finished requests appear. */
-const exitArea = ({ flow }: Stage, { exit }: Box): Area =>
+const exitArea = ({ flow }: AnimationStage, { exit }: Box): Area =>
   flow.isDown
     ? spanned(flow.moved(exit, 1, -30), flow.moved(exit, 25, 30))
     : spanned(flow.moved(exit, 1, -18), flow.moved(exit, 36, 18));
 
 /** Where the marks of lost calls appear. */
-const lossArea = ({ flow }: Stage, { door }: Box): Area => spanned(flow.moved(door, -32, -24), flow.moved(door, 0, 24));
+const lossArea = ({ flow }: AnimationStage, { door }: Box): Area =>
+  spanned(flow.moved(door, -32, -24), flow.moved(door, 0, 24));
 
 /** The counts of waiting and of rejected requests. A few that wait get no label, and the queue has its count inside. */
-function countsOf(stage: Stage, box: Box, second: number): readonly Note[] {
+function countsOf(stage: AnimationStage, box: Box, second: number): readonly Note[] {
   const { flow, usersPerDot } = stage;
   const waiting = totalAt(box.machines, "waiting", second);
   const rejected = totalAt(box.machines, "refused", second);
@@ -71,7 +72,7 @@ const isNeverRead = ({ machines }: Box): boolean =>
   );
 
 /** Words for what a machine does with its requests. */
-function remarksOf(stage: Stage, box: Box, second: number): readonly Note[] {
+function remarksOf(stage: AnimationStage, box: Box, second: number): readonly Note[] {
   const { result, legs, flow } = stage;
   const { machines, part, area } = box;
   const ended = legs.filter((leg) => leg.box === box && secondUpTo(leg.endedMs) === second).map(endingOf);
@@ -132,7 +133,7 @@ function remarksOf(stage: Stage, box: Box, second: number): readonly Note[] {
 }
 
 /** The users' names, and what they are told about a job. */
-function captionsOf({ result, regions, boxes, flow }: Stage, second: number): readonly Note[] {
+function captionsOf({ result, regions, boxes, flow }: AnimationStage, second: number): readonly Note[] {
   const entrance = boxes.filter(({ part }) => part === boxes[0]!.part).flatMap(({ machines }) => machines);
   const far = regions.length > 1 ? 0 : callsAt(entrance, second, ["overseas users"]) / callsAt(entrance, second);
   return [
@@ -158,7 +159,7 @@ function captionsOf({ result, regions, boxes, flow }: Stage, second: number): re
 }
 
 /** Two layers, between which the dots move. */
-export function paintDiagram(stage: Stage, second: number): { readonly below: Shape; readonly above: Shape } {
+export function paintDiagram(stage: AnimationStage, second: number): { readonly below: Shape; readonly above: Shape } {
   const { result, before, boxes, regions, width } = stage;
   const changed = before ? changesBetween(before, result).groups : [];
   const links = paintReplication(stage, second);

@@ -9,7 +9,7 @@ import { staleAt, totalAt } from "./aggregate-results";
 import type { Box } from "./layout";
 import { pile as pileMeasures, pitch } from "./pixel-sizes";
 import { secondUpTo, speedOf } from "./animation";
-import type { Leg, Stage } from "./animation";
+import type { Leg, AnimationStage } from "./animation";
 
 const hollow = { ...filled("bg"), ...stroked("bad"), "stroke-width": 1.3 };
 const pen = { fill: "none", "stroke-width": 1.8, "stroke-linecap": "round" };
@@ -54,7 +54,7 @@ const markSize = 10;
 const leastMarkDistance = 9;
 
 /** How many dots wait at a box. Between the ends of two seconds, the pile changes evenly. */
-function pileSize({ usersPerDot, jobsPerMark }: Stage, { machines, pile, part }: Box, atMs: Millis): number {
+function pileSize({ usersPerDot, jobsPerMark }: AnimationStage, { machines, pile, part }: Box, atMs: Millis): number {
   const second = secondUpTo(atMs);
   const now = totalAt(machines, "waiting", second);
   const isEmptied = part !== "queue" && machines.every(({ state }) => state[second] === "down");
@@ -65,7 +65,7 @@ function pileSize({ usersPerDot, jobsPerMark }: Stage, { machines, pile, part }:
 }
 
 /** The room that a pile takes before its box. The queue has its own inside. */
-export function pileArea(stage: Stage, box: Box, atMs: Millis): Area {
+export function pileArea(stage: AnimationStage, box: Box, atMs: Millis): Area {
   const size = box.part === "queue" ? 0 : pileSize(stage, box, atMs);
   const length = size === 0 ? 0 : pileMeasures.gap + pitch * (Math.ceil(size / box.pile.rows) - 0.5);
   const half = (pitch * Math.min(size, box.pile.rows)) / 2;
@@ -76,7 +76,7 @@ const lookOf = (leg: Leg, atMs: Millis): Glyph =>
   Math.max(atMs, leg.arrivedMs) >= leg.abandonedMs ? "abandoned" : leg.look;
 
 /** The dots that wait at a box. Their number comes from the result, and their glyphs from the sampled legs there. */
-function pileMarks(stage: Stage, box: Box, atMs: Millis): readonly Mark[] {
+function pileMarks(stage: AnimationStage, box: Box, atMs: Millis): readonly Mark[] {
   const size = pileSize(stage, box, atMs);
   if (size === 0) return [];
   const arrived = stage.legs.filter((leg) => leg.box === box && leg.arrivedMs <= atMs && leg.begunMs > leg.arrivedMs);
@@ -102,7 +102,7 @@ export function endingOf(leg: Leg): Glyph | undefined {
   return ending === "rejected" ? ending : leg.abandonedMs < Infinity ? "abandoned" : "done";
 }
 
-function replyMarkOf(stage: Stage, { reply }: Leg, atMs: Millis): Mark | undefined {
+function replyMarkOf(stage: AnimationStage, { reply }: Leg, atMs: Millis): Mark | undefined {
   if (!reply || atMs < reply.leftMs) return undefined;
   const travelled = (atMs - reply.leftMs) * speedOf(stage);
   return travelled < lengthOf(reply.way) - pitch
@@ -110,7 +110,7 @@ function replyMarkOf(stage: Stage, { reply }: Leg, atMs: Millis): Mark | undefin
     : undefined;
 }
 
-function markOf(stage: Stage, leg: Leg, atMs: Millis): Mark | undefined {
+function markOf(stage: AnimationStage, leg: Leg, atMs: Millis): Mark | undefined {
   const { flow } = stage;
   const { box, side } = leg;
   if (atMs < leg.arrivedMs) {
@@ -128,13 +128,13 @@ function markOf(stage: Stage, leg: Leg, atMs: Millis): Mark | undefined {
   return { glyph, point: flow.moved(box.exit, 7 + (flow.isDown ? 14 : 26) * share, across) };
 }
 
-const crowdedLegs = new WeakMap<Stage, ReadonlySet<Leg>>();
+const crowdedLegs = new WeakMap<AnimationStage, ReadonlySet<Leg>>();
 
 /**
  * The legs whose end gets no mark, because it would touch an earlier one. That is decided once for the whole run, so
  * that no mark appears halfway. Stale reads are all marked, and a tick never displaces the mark of a failure.
  */
-function crowdedIn(stage: Stage): ReadonlySet<Leg> {
+function crowdedIn(stage: AnimationStage): ReadonlySet<Leg> {
   const known = crowdedLegs.get(stage);
   if (known) return known;
   const crowded = new Set<Leg>();
@@ -156,7 +156,7 @@ function crowdedIn(stage: Stage): ReadonlySet<Leg> {
 }
 
 /** Where each kind of mark stands, in the order of drawing. */
-export function marksAt(stage: Stage, atMs: Millis): ReadonlyMap<Glyph, readonly Point[]> {
+export function marksAt(stage: AnimationStage, atMs: Millis): ReadonlyMap<Glyph, readonly Point[]> {
   const piles = stage.boxes.map((box) => pileArea(stage, box, atMs));
   const points = new Map<Glyph, Point[]>(allGlyphs.map((glyph) => [glyph, []]));
   const add = (mark: Mark | undefined): void => {
@@ -176,7 +176,7 @@ export function marksAt(stage: Stage, atMs: Millis): ReadonlyMap<Glyph, readonly
   return points;
 }
 
-export const paintDots = (stage: Stage, atMs: Millis): Shape =>
+export const paintDots = (stage: AnimationStage, atMs: Millis): Shape =>
   element(
     "g",
     {},

@@ -7,7 +7,7 @@ import type { Glyph } from "./dots";
 import { groupsOf, queueOf } from "./aggregate-results";
 import { fromLeft, label, line, panel, path, widthOf } from "./shapes";
 import type { Panel } from "./shapes";
-import type { Stage } from "./animation";
+import type { AnimationStage } from "./animation";
 import { many, rentedName } from "./words";
 
 const rowHeight = 16;
@@ -23,7 +23,7 @@ const meanings: Readonly<Record<Exclude<Glyph, "request" | "job">, string>> = {
 };
 
 /** The marks of a run, each with the time at which it first appears, in that order. */
-function firstSightings({ legs, result }: Stage): readonly (readonly [Glyph, number])[] {
+function firstSightings({ legs, result }: AnimationStage): readonly (readonly [Glyph, number])[] {
   const times = new Map<Glyph, number>([["request", -Infinity]]);
   const see = (glyph: Glyph | undefined, atMs: number): void => {
     if (glyph && atMs < (times.get(glyph) ?? Infinity)) times.set(glyph, atMs);
@@ -40,7 +40,7 @@ function firstSightings({ legs, result }: Stage): readonly (readonly [Glyph, num
 }
 
 /** The legend names a mark only from its first appearance on, but has the same height in every second. */
-export function paintLegend(stage: Stage, second: number): Panel {
+export function paintLegend(stage: AnimationStage, second: number): Panel {
   const { result, width, usersPerDot, jobsPerMark, hasMetrics, flow } = stage;
   const texts = { ...meanings, request: many(usersPerDot, "request"), job: many(jobsPerMark, "waiting job") };
   let x = widthOf("utilisation") + 34;

@@ -12,7 +12,7 @@ import type { Box } from "./layout";
 import type { Note } from "./label-placement";
 import { wayBehind } from "./arrows";
 import { arrowHead, line, polyline } from "./shapes";
-import type { Stage } from "./animation";
+import type { AnimationStage } from "./animation";
 import { amount, duration, many } from "./words";
 
 interface Link {
@@ -23,14 +23,14 @@ interface Link {
   readonly wordings: readonly string[];
 }
 
-function wayBetween(stage: Stage, from: Box, to: Box): Way {
+function wayBetween(stage: AnimationStage, from: Box, to: Box): Way {
   const step = stage.boxes.indexOf(to) - stage.boxes.indexOf(from);
   if (Math.abs(step) > 1) return wayBehind(stage, from, to);
   const half = (step * (stage.flow.isDown ? from.area.width : from.area.height)) / 2;
   return [stage.flow.moved(centreOf(from.area), 0, half), stage.flow.moved(centreOf(to.area), 0, -half)];
 }
 
-function linkTo(stage: Stage, box: Box, second: number): Link | undefined {
+function linkTo(stage: AnimationStage, box: Box, second: number): Link | undefined {
   const { result, sample, boxes } = stage;
   const replica = box.machines[0]!;
   const { shard } = replica.db!;
@@ -85,5 +85,5 @@ function paintLink({ way, writes, state, wordings }: Link): { shapes: readonly S
   };
 }
 
-export const paintReplication = (stage: Stage, second: number): readonly ReturnType<typeof paintLink>[] =>
+export const paintReplication = (stage: AnimationStage, second: number): readonly ReturnType<typeof paintLink>[] =>
   stage.boxes.flatMap((box) => (box.part === "db" && linkTo(stage, box, second)) || []).map(paintLink);

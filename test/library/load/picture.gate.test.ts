@@ -12,7 +12,7 @@ import { headlineAt } from "../../../lib/load/picture/headline-metrics";
 import { unpackModel, type ServiceModel } from "../../../lib/load/picture/model";
 import { unpackDots } from "../../../lib/load/picture/request-sample";
 import { sampleService } from "../../../lib/load/picture/sampler";
-import { stageOf, type Stage } from "../../../lib/load/picture/animation";
+import { stageOf, type AnimationStage } from "../../../lib/load/picture/animation";
 import { servicePicture } from "../../../lib/load/picture/static-picture";
 import { storyOf } from "../../../lib/load/picture/key-moments";
 import { shareText } from "../../../lib/load/picture/words";
@@ -37,7 +37,7 @@ function frameOf(model: ServiceModel, second: number): string {
   return shapes.map(markup).join("");
 }
 
-function marksOf(stage: Stage, atMs: number, glyph: string): readonly Point[] {
+function marksOf(stage: AnimationStage, atMs: number, glyph: string): readonly Point[] {
   const d = new RegExp(`data-dots="${glyph}" d="([^"]*)"`).exec(markup(paintDots(stage, atMs)))?.[1] ?? "";
   return [...d.matchAll(/M(-?\d+) (-?\d+)/g)].map(([, x, y]) => ({ x: Number(x), y: Number(y) }));
 }

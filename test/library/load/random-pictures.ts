@@ -10,7 +10,7 @@ import { overlap, type Area } from "../../../lib/load/picture/geometry";
 import { paintLegend } from "../../../lib/load/picture/legend";
 import { sampleService } from "../../../lib/load/picture/sampler";
 import { layer, widthOf } from "../../../lib/load/picture/shapes";
-import { stageOf, type Stage } from "../../../lib/load/picture/animation";
+import { stageOf, type AnimationStage } from "../../../lib/load/picture/animation";
 import { storyOf } from "../../../lib/load/picture/key-moments";
 import { createRandom } from "../../../lib/sim/random";
 import { serviceScenarios } from "../../support/service-scenarios";
@@ -81,7 +81,7 @@ export const collisionsOf = (labels: readonly Label[], width: number, height: nu
 
 const total = (counts: readonly number[]): number => counts.reduce((sum, count) => sum + count, 0);
 
-function checkFrame(stage: Stage, second: number, where: string): void {
+function checkFrame(stage: AnimationStage, second: number, where: string): void {
   const { result, boxes, width, height, usersPerDot } = stage;
   const { below, above } = paintDiagram(stage, second);
   const chart = paintChart(stage, second);

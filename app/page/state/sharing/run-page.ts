@@ -17,7 +17,7 @@ import type { Notice } from "../chapter/chapter-context";
 import { isObject } from "../../../notebook/json";
 import { withClipboard } from "./clipboard";
 
-export class Stage {
+export class RunPageStage {
   /** "held": waiting for the reader's consent to run code that is not the course's. "shown": the run is on screen. */
   readonly state = signal<"held" | "running" | "shown">("held");
   /** A warning that the run differs from the sender's. */
@@ -113,11 +113,11 @@ export class Stage {
  * @param hash the URL fragment
  * @throws Error that says why there is nothing to show
  */
-export async function openStage(chapter: string | null, hash: string): Promise<Stage> {
+export async function openStage(chapter: string | null, hash: string): Promise<RunPageStage> {
   const address = parseLinkAddress(hash);
-  if (address !== null) return new Stage(await openLinkedCode(chapter, address));
+  if (address !== null) return new RunPageStage(await openLinkedCode(chapter, address));
   const course = readNotebook(await courseText(galleryId));
   const failure = failuresIn(course.cells).find(({ id }) => id === parseFailurePageName(hash));
   if (failure === undefined) throw new Error(`the gallery has no failure "${parseFailurePageName(hash)}"`);
-  return new Stage(linkedCourseCell(galleryId, course, failure.cell));
+  return new RunPageStage(linkedCourseCell(galleryId, course, failure.cell));
 }

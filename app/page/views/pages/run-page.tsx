@@ -17,7 +17,7 @@ import { chapterOf } from "../../state/course/course";
 import { recordPrevented } from "../../state/course/prevented-famous-failures";
 import { createOwnNotebook } from "../../state/course/own-notebooks";
 import { addressOf, navigateTo, homeAddress, route } from "../../state/navigation/route";
-import { openStage, type Stage } from "../../state/sharing/run-page";
+import { openStage, type RunPageStage } from "../../state/sharing/run-page";
 import { Icon } from "../common/icons";
 import { LinkedCodeDiff, LinkedOutputs } from "../cell/code-from-link";
 import { Prose } from "../common/prose";
@@ -30,11 +30,11 @@ const Paragraphs = ({ paragraphs }: { paragraphs: readonly string[] }): JSX.Elem
   <Prose source={paragraphs.join("\n\n")} cellId="stage" folder="notebooks" />
 );
 
-const titleOf = ({ failure, code: { chapter, link } }: Stage): string =>
+const titleOf = ({ failure, code: { chapter, link } }: RunPageStage): string =>
   failure?.title ?? link.title ?? chapterOf(chapter ?? "")?.title ?? "A run";
 
 /** A link to the chapter or page that the run comes from. */
-function SourceLink({ stage: { code } }: { stage: Stage }): JSX.Element {
+function SourceLink({ stage: { code } }: { stage: RunPageStage }): JSX.Element {
   const { chapter, link } = code;
   if (chapter === null) return <a href={homeAddress}>The course</a>;
   if (isShortAnswer(chapter)) return <a href={addressOf(chapter, { cell: "answer" })}>Read the answer</a>;
@@ -49,7 +49,7 @@ function scrollToRun(): void {
 }
 
 /** The buttons "What goes wrong?" and "What prevents it?". Each shows its answer as text and in the run. */
-function FailureQuestions({ stage, failure }: { stage: Stage; failure: FamousFailure }): JSX.Element {
+function FailureQuestions({ stage, failure }: { stage: RunPageStage; failure: FamousFailure }): JSX.Element {
   const [revealedAnswers, setRevealedAnswers] = useState<{
     readonly whatGoesWrong?: true;
     readonly whatPreventsIt?: true;
@@ -114,7 +114,7 @@ function FailureQuestions({ stage, failure }: { stage: Stage; failure: FamousFai
  * The sender's code, which the reader can inspect before running it, and save as a notebook. The state is "held" until
  * the reader presses Run.
  */
-function SharedCode({ stage }: { stage: Stage }): JSX.Element {
+function SharedCode({ stage }: { stage: RunPageStage }): JSX.Element {
   const { code } = stage;
   const state = stage.state.value;
   const saveAsNotebook = async (): Promise<void> => {
@@ -164,7 +164,7 @@ function SharedCode({ stage }: { stage: Stage }): JSX.Element {
   );
 }
 
-function NoticeBanner({ stage }: { stage: Stage }): JSX.Element | null {
+function NoticeBanner({ stage }: { stage: RunPageStage }): JSX.Element | null {
   const notice = stage.notice.value;
   if (notice === null) return null;
   return (
@@ -182,7 +182,7 @@ function NoticeBanner({ stage }: { stage: Stage }): JSX.Element | null {
   );
 }
 
-function RunSection({ stage }: { stage: Stage }): JSX.Element {
+function RunSection({ stage }: { stage: RunPageStage }): JSX.Element {
   const { code } = stage;
   const state = stage.state.value;
   const warning = stage.mismatchWarning.value;
@@ -212,7 +212,7 @@ function RunSection({ stage }: { stage: Stage }): JSX.Element {
 }
 
 /** The loaded page. */
-function StageContent({ stage }: { stage: Stage }): JSX.Element {
+function StageContent({ stage }: { stage: RunPageStage }): JSX.Element {
   const { code, failure } = stage;
   const title = titleOf(stage);
   const isFromLink = parseLinkAddress(currentHash()) !== null;
@@ -267,7 +267,7 @@ function StageContent({ stage }: { stage: Stage }): JSX.Element {
 export function StagePage(): JSX.Element | null {
   const currentRoute = route.value;
   // Null while loading. A string is the reason why the link does not open.
-  const [stage, setStage] = useState<Stage | string | null>(null);
+  const [stage, setStage] = useState<RunPageStage | string | null>(null);
   useEffect(() => {
     if (currentRoute.view !== "stage") return;
     setStage(null);

@@ -2,7 +2,7 @@
 import { formatForError } from "../../../base/options/errors";
 import type { NodeId, Operation } from "../../../base/protocol";
 import { createScore, serverOf } from "./challenge";
-import type { RequestOperation, Auditor, ChallengeNodes, Challenge, Trial } from "./challenge";
+import type { RequestOperation, Auditor, ChallengeNodes, Challenge, ChallengeTrial } from "./challenge";
 import { badNetwork, latestReads, soundNetwork } from "./spreading";
 
 type Request = { readonly kind: "read" } | { readonly kind: "broadcast"; readonly value: number };
@@ -86,7 +86,7 @@ const efficiencyTrial = (
   maxMedianMs: number,
   maxLongestMs: number,
   maxCharacters?: number,
-): Trial => ({
+): ChallengeTrial => ({
   title: "25 servers, 100 ms apart, get 100 requests a second for 20 s",
   servers: 25,
   // The numbers of seeds before the first report, and in all. `requests` is per client.

@@ -52,7 +52,7 @@ export interface Auditor<Request> {
 /** A metric of a run. Lower is better, and `par` is the highest value that passes. */
 export type ChallengeScore = LabScore;
 
-/** The costs of servers and services up to `Trial.calmAtMs`. Messages of clients and to oneself do not count. */
+/** The costs of servers and services up to `ChallengeTrial.calmAtMs`. Messages of clients and to oneself do not count. */
 export interface Usage {
   /** The number of client requests. */
   operations: number;
@@ -65,7 +65,7 @@ export interface Usage {
 }
 
 /** A test scenario, which is run with several seeds. */
-export interface Trial {
+export interface ChallengeTrial {
   /** Describes the scenario, as a clause. */
   readonly title: string;
   /** The number of servers. */
@@ -101,7 +101,7 @@ export interface Level {
   /** The behaviour that this stage checks, as a claim. */
   readonly claim: string;
   /** At most ten trials, the smallest first. */
-  readonly trials: readonly Trial[];
+  readonly trials: readonly ChallengeTrial[];
 }
 
 export interface Challenge<Request extends CallRequest = CallRequest> {

@@ -4,7 +4,7 @@
  */
 import type { AnyProtocol, Data, Millis, Protocol } from "../../../base/protocol";
 import type { CallRequest } from "../../../base/sequential";
-import type { ChallengeNodes, Challenge, Trial, RequestContext } from "./challenge";
+import type { ChallengeNodes, Challenge, ChallengeTrial, RequestContext } from "./challenge";
 
 /** `asked` counts the requests sent, `open` is the pending one, and `notes` is the challenge's own client state. */
 type ClientState = { asked: number; open: CallRequest | null; notes: RequestContext["notes"] };
@@ -21,7 +21,7 @@ export const clientTimeoutMs = ({ answerWithinMs }: Challenge): Millis => 2 * an
  */
 export function clientOf(
   challenge: Challenge,
-  trial: Trial,
+  trial: ChallengeTrial,
   { servers }: ChallengeNodes,
   serverIndex: number,
   workloadIds?: ReadonlySet<number>,

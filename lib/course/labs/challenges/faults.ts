@@ -6,9 +6,9 @@ import { adversary } from "../../../sim/adversary";
 import type { NodeId } from "../../../base/protocol";
 import { crash, cutLinks } from "../../../sim";
 import type { LiveRun } from "../../../sim";
-import type { Trial } from "./challenge";
+import type { ChallengeTrial } from "./challenge";
 
-type FaultInjector = NonNullable<Trial["faults"]>;
+type FaultInjector = NonNullable<ChallengeTrial["faults"]>;
 
 /** A view of the run that has only these nodes, so that the adversary leaves the other nodes alone. */
 function restrictToNodes(run: LiveRun, nodes: readonly NodeId[]): LiveRun {

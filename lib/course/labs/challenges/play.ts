@@ -7,7 +7,7 @@ import type { StagePlan } from "../judge/stage";
 import type { LabDraw, LabProblem, LabScene } from "../definition";
 import { challengeRules } from "./audit";
 import { serverOf, settleMs } from "./challenge";
-import type { ChallengeNodes, Challenge, Level, Trial, Usage } from "./challenge";
+import type { ChallengeNodes, Challenge, Level, ChallengeTrial, Usage } from "./challenge";
 import { clientOf } from "./client";
 import { challengeStory } from "./annotations";
 
@@ -29,13 +29,13 @@ export const planOf = (challenge: Challenge, { trials }: Level): StagePlan => ({
 });
 
 /** The trial with this run's `calmAtMs`. The seeds 10 to 19 are first runs, which have the whole outage. */
-function withOutageOf(seed: number, trial: Trial): Trial {
+function withOutageOf(seed: number, trial: ChallengeTrial): ChallengeTrial {
   const { calmAtMs, shorterByMs = 0, runs } = trial;
   const earlierRuns = Math.max(0, Math.floor(seed / seedStep) - 1) % runs[1];
   return { ...trial, calmAtMs: calmAtMs - earlierRuns * shorterByMs };
 }
 
-export function challengeNodesOf({ services = {} }: Challenge, trial: Trial): ChallengeNodes {
+export function challengeNodesOf({ services = {} }: Challenge, trial: ChallengeTrial): ChallengeNodes {
   const servers = nodeNames(trial.servers);
   const clients = servers.map((server, index) => clientNames[index] ?? `client ${server}`);
   return { servers, clients, services: Object.keys(services) };
@@ -46,7 +46,7 @@ export function challengeNodesOf({ services = {} }: Challenge, trial: Trial): Ch
  * progress. `shrinkable` filters out the requests that shrinking has removed. Unless the trial allows unanswered
  * requests (`excusesSilence`), the finished run is checked for late replies.
  */
-function scenarioOf(challenge: Challenge, trial: Trial, { shrinkable }: LabDraw): LabScene {
+function scenarioOf(challenge: Challenge, trial: ChallengeTrial, { shrinkable }: LabDraw): LabScene {
   const { calmAtMs, score } = trial;
   const { services = {} } = challenge;
   const nodes = challengeNodesOf(challenge, trial);
@@ -101,7 +101,7 @@ function findLateReply(
 }
 
 /** Adds the run's requests, saves and messages to `usage`, up to the time at which faults end. */
-function countUsage(run: LiveRun, nodes: ChallengeNodes, trial: Trial, usage: Usage): void {
+function countUsage(run: LiveRun, nodes: ChallengeNodes, trial: ChallengeTrial, usage: Usage): void {
   const clients = new Set(nodes.clients);
   run.afterStep(({ node, effects }) => {
     if (run.nowMs > trial.calmAtMs) return;

@@ -3,7 +3,7 @@
  * once, and the write must eventually reach all servers. In a scenario, `runs` counts the first seeds and all
  * seeds, `requests` is per client, and `calmAtMs` is when the faults end.
  */
-import type { RequestOperation, Level, Trial } from "./challenge";
+import type { RequestOperation, Level, ChallengeTrial } from "./challenge";
 import { noNetwork, randomFaults } from "./faults";
 
 /** Each client's latest answered read among these operations. */
@@ -15,7 +15,7 @@ export function latestReads<Request extends { readonly kind: string }>(
 }
 
 /** Scenarios without faults. */
-export const soundNetwork: readonly Trial[] = [
+export const soundNetwork: readonly ChallengeTrial[] = [
   { title: "two servers work without faults", servers: 2, runs: [2, 2], requests: 6, calmAtMs: 600 },
   { title: "five servers work without faults", servers: 5, runs: [1, 3], requests: 10, calmAtMs: 1000 },
 ];

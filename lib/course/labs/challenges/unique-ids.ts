@@ -3,7 +3,7 @@ import { formatForError } from "../../../base/options/errors";
 import type { NodeId } from "../../../base/protocol";
 import { clock } from "../../../sim";
 import { isWhole, createScore, serverOf } from "./challenge";
-import type { Auditor, ChallengeNodes, Challenge, Trial } from "./challenge";
+import type { Auditor, ChallengeNodes, Challenge, ChallengeTrial } from "./challenge";
 import { crashAll, crashAroundSaves, crashBeforeLateSaves, noNetwork, randomFaults, combineFaults } from "./faults";
 
 type Request = { readonly kind: "generate" };
@@ -38,7 +38,7 @@ function createAuditor(nodes: ChallengeNodes): Auditor<Request> {
  */
 const trialDefaults = { servers: 3, runs: [1, 1], requests: 0, pauseMs: [18, 18], calmAtMs: 500 } as const;
 
-const clocksGoBack: Trial["faults"] = (run, { servers }) => {
+const clocksGoBack: ChallengeTrial["faults"] = (run, { servers }) => {
   for (const server of servers) run.inject(clock(server, { atMs: 250, jumpMs: -200 }));
 };
 

@@ -29,11 +29,11 @@ import {
 } from "./situations/snapshots";
 import { succession } from "./situations/succession";
 import type { TinyCluster } from "./model-check";
-import type { Conditions, Trial } from "./trial";
+import type { Conditions, StoreTrial } from "./trial";
 import { unusualMixes, workloads } from "./workloads";
 import type { Workload } from "./workloads";
 
-export interface Stage extends Conditions {
+export interface StoreStage extends Conditions {
   readonly title: string;
   /**
    * The bounds for model checking a tiny cluster before the simulated runs. `firings` limits timer firings, and
@@ -41,7 +41,7 @@ export interface Stage extends Conditions {
    */
   readonly tiny?: TinyCluster;
   /** The test scenarios. A seed encodes its scenario's index in this list, so add new ones at the end. */
-  readonly trials: readonly Trial[];
+  readonly trials: readonly StoreTrial[];
 }
 
 function* randomFaults(director: Director): Steps {
@@ -113,7 +113,7 @@ const scripts = {
   "a leader's old entries arrive when it leads again": entriesOfEarlierEpoch,
   "a snapshot arrives after later entries": withBacklog(snapshotAfterEntries, 3),
   "messages about old reads arrive when their leader leads again": readsOfEarlierEpoch,
-} satisfies Record<string, Trial["script"]>;
+} satisfies Record<string, StoreTrial["script"]>;
 
 /** Defines a test scenario. Each seed picks one of the cluster sizes and one of the workloads. */
 function trial(
@@ -122,7 +122,7 @@ function trial(
   trialWorkloads: readonly Workload[],
   firstRuns: number,
   allRuns: number,
-): Trial {
+): StoreTrial {
   return {
     title,
     script: scripts[title],
@@ -133,7 +133,7 @@ function trial(
 }
 
 /** A scenario with one long fault in each run. Servers crash only in a stage in which they may restart. */
-function longFaults(clusterSizes: number[], restarts: boolean, firstRuns: number, allRuns: number): Trial {
+function longFaults(clusterSizes: number[], restarts: boolean, firstRuns: number, allRuns: number): StoreTrial {
   return {
     ...trial("one long fault", clusterSizes, [workloads.sparse], firstRuns, allRuns),
     longFaults: {
@@ -155,7 +155,7 @@ const get = { kind: "get", key: "x" } as const;
 const defaultConditions = { looksAtView: true, restarts: false, drifts: false, snapshotEvery: [noSnapshots] };
 
 /** In a scenario, `backlogs` lists the possible numbers of client writes that its script holds back. */
-export const stages: readonly Stage[] = [
+export const stages: readonly StoreStage[] = [
   {
     ...defaultConditions,
     title: "One server",

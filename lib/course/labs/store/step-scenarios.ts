@@ -11,14 +11,14 @@ import { mayLeadAgain, replacedEntries } from "./situations/power-cut";
 import { figure8, lateCopies, noFaults, withBacklog } from "./situations/replication";
 import { stages } from "./stages";
 import { labTrial } from "./trial";
-import type { Trial } from "./trial";
+import type { StoreTrial } from "./trial";
 import { workloads } from "./workloads";
 
 const { none, single, usual, slow, busy } = workloads;
 
 /** Returns a function that defines a scenario under a stage's conditions. */
-function trialsOfStage(stage: number, defaults: Pick<Trial, "sizes" | "workloads" | "needsLeader">) {
-  return (title: string, script: Trial["script"], runs: number, overrides: Partial<Trial> = {}): LabTrial =>
+function trialsOfStage(stage: number, defaults: Pick<StoreTrial, "sizes" | "workloads" | "needsLeader">) {
+  return (title: string, script: StoreTrial["script"], runs: number, overrides: Partial<StoreTrial> = {}): LabTrial =>
     labTrial({ title, script, runs: [runs, runs], ...defaults, ...overrides }, stages[stage - 1]!);
 }
 

@@ -26,7 +26,7 @@ export interface Conditions {
 }
 
 /** A test scenario. Each seed picks a cluster size, a workload, a backlog and a snapshot interval from the lists. */
-export interface Trial {
+export interface StoreTrial {
   /** Describes the scenario, as a clause. */
   readonly title: string;
   /** The generator that injects the scenario's faults and checks progress. */
@@ -48,20 +48,20 @@ export interface Trial {
   readonly longFaults?: LabLongFaults;
 }
 
-export const labTrial = (trial: Trial, conditions: Conditions): LabTrial => ({
+export const labTrial = (trial: StoreTrial, conditions: Conditions): LabTrial => ({
   title: trial.title,
   runs: trial.runs,
   scene: (inputs) => scenarioOf(trial, conditions, inputs),
   ...(trial.longFaults && { longFaults: trial.longFaults }),
 });
 
-/** Each held-back write (see `Trial.backlogs`) adds this to the deadline, and to the limit of messages per second. */
+/** Each held-back write (see `StoreTrial.backlogs`) adds this to the deadline, and to the limit of messages per second. */
 const allowancePerWrite = { ms: 100, messages: 500 };
 
 const unreached: LabScript = { advance() {}, isDone: true, hasReached: false, complaint: undefined };
 
 /** Builds one seed's nodes, rules and script. `shrinkable` filters out the clients that shrinking has removed. */
-function scenarioOf(trial: Trial, conditions: Conditions, draw: LabDraw): LabScene {
+function scenarioOf(trial: StoreTrial, conditions: Conditions, draw: LabDraw): LabScene {
   const { seed, random, shrinkable, longFault } = draw;
   const servers = nodeNames(random.pick(trial.sizes));
   const config = { servers, snapshotEvery: random.pick(trial.snapshotEvery ?? conditions.snapshotEvery) };

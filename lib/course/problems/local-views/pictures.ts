@@ -17,7 +17,7 @@ import type { Move } from "../../../verify/seeds/schedule";
 type Mark = Move["kind"] | undefined;
 /** Something that happened to the node, and what the node did about it. */
 export type Line = { readonly mark: Mark; readonly seen: string; readonly done: string };
-type Story = FigureOptions & { readonly hue: number; readonly lines: readonly Line[] };
+type SeatStory = FigureOptions & { readonly hue: number; readonly lines: readonly Line[] };
 
 /** A run. Nodes are indices into `nodes`, and moments are indices into `events`. */
 export type Lifelines = FigureOptions & {
@@ -34,7 +34,7 @@ function drawMark(sheet: Sheet, at: Point, mark: Mark, colour: Colour): void {
   else sheet.dot(at, 4.5, { stroke: colour, weight: 2, fill: mark === "timer" || mark === "restart" ? "bg" : colour });
 }
 
-function drawStory({ hue, lines }: Story, width: number): Sheet {
+function drawStory({ hue, lines }: SeatStory, width: number): Sheet {
   const sheet = new Sheet(width);
   const colour = nodeColour(hue);
   const room = Math.min(width, 560) - 44;
@@ -52,7 +52,7 @@ function drawStory({ hue, lines }: Story, width: number): Sheet {
   return sheet;
 }
 
-const story: FigureKind<Story> = {
+const story: FigureKind<SeatStory> = {
   name: "All that one node has seen",
   draw: (frames, width) => frames.map((frame) => drawStory(frame, width)),
   describe: ({ lines }) => [
@@ -128,7 +128,7 @@ const lifelines: FigureKind<Lifelines> = {
   ],
 };
 
-export const storyFigure = (spec: Story): Figure => figureOf({ frames: [{ kind: story, spec }] });
+export const storyFigure = (spec: SeatStory): Figure => figureOf({ frames: [{ kind: story, spec }] });
 
 export function runsFigure(runs: readonly Lifelines[]): Figure {
   const hasStubs = runs.some(({ messages }) => messages.some(({ end }) => end < 0));

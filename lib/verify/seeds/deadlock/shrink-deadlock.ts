@@ -13,7 +13,7 @@ import { ShrinkBudget } from "../shrink/oracle";
 import { Shrinker } from "../shrink/shrinker";
 import { defaultMovesMax } from "../shrink/strategy";
 import type { SmallestFailure } from "../shrink/strategy";
-import { Trial, weightOf } from "../shrink/trial";
+import { ShrinkTrial, weightOf } from "../shrink/trial";
 import type { FailingSchedule } from "../shrink/trial";
 import { eventCount } from "../size";
 import { transcribe } from "../transcript";
@@ -76,7 +76,7 @@ function shrink({ participants, bounds, failing }: Deadlock, budget: ShrinkBudge
   const { start, wrong } = failing;
   let bestWeight = weightOf(failing.lines);
   // Plays a candidate to its end without further faults, and returns its deadlock if it is smaller than the best.
-  const wrongOf = (trial: Trial): ReplayFailure | undefined => {
+  const wrongOf = (trial: ShrinkTrial): ReplayFailure | undefined => {
     while (trial.played.length < bestWeight) {
       const move = nextMove(trial.replay);
       if (!move || !trial.follow({ move })) break;
@@ -88,7 +88,7 @@ function shrink({ participants, bounds, failing }: Deadlock, budget: ShrinkBudge
     return failure;
   };
   // A first trial links each message to the step that sent it, which the shrinker needs.
-  const original = new Trial(participants, start);
+  const original = new ShrinkTrial(participants, start);
   for (const line of failing.lines) original.follow(line);
   const linked = { start, wrong, lines: original.lines() };
   return new Shrinker(participants, linked, budget, { wrongOf }).shrink(maxMovesForPairs);

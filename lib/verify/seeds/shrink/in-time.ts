@@ -10,7 +10,7 @@ import { nodeOf } from "../schedule";
 import type { Timing } from "../timing";
 import type { TranscriptLine } from "../transcript";
 import type { Referee } from "./oracle";
-import type { FailingSchedule, Trial } from "./trial";
+import type { FailingSchedule, ShrinkTrial } from "./trial";
 
 /** The timing constraints of the original run. */
 export interface OriginalTiming {
@@ -70,7 +70,7 @@ export function failsInTime(
 }
 
 /** The earliest time at which the move's message can arrive or its timer fire. */
-function earliestMs(trial: Trial, line: TranscriptLine, timesByMove: readonly Millis[], timing: Timing): Millis {
+function earliestMs(trial: ShrinkTrial, line: TranscriptLine, timesByMove: readonly Millis[], timing: Timing): Millis {
   const { move } = line;
   const { replay } = trial;
   if (move.kind === "deliver") {

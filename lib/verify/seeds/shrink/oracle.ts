@@ -4,7 +4,7 @@
  */
 import type { Participants, ReplayFailure } from "../participants";
 import type { TranscriptLine } from "../transcript";
-import { Trial, weightOf } from "./trial";
+import { ShrinkTrial, weightOf } from "./trial";
 import type { FailingSchedule, OrphanPolicy } from "./trial";
 
 /** The shrinking budget. It counts moves, not real time, so that the result is the same on every machine. */
@@ -33,7 +33,7 @@ export class ShrinkBudget {
 /** Extra conditions that a shrunk run must meet. */
 export interface ShrinkConditions {
   /** Finds a trial's failure, and may play further moves to do so. Default: the failed property or handler. */
-  readonly wrongOf?: (trial: Trial) => ReplayFailure | undefined;
+  readonly wrongOf?: (trial: ShrinkTrial) => ReplayFailure | undefined;
   /** Whether this run could occur in the simulation. */
   readonly isPossible?: (failing: FailingSchedule) => boolean;
 }
@@ -68,12 +68,12 @@ export class Referee {
   }
 
   /** Starts an empty trial from the original run's initial conditions. */
-  begin(): Trial {
-    return new Trial(this.participants, this.original.start);
+  begin(): ShrinkTrial {
+    return new ShrinkTrial(this.participants, this.original.start);
   }
 
   /** The trial's schedule, if it has the original failure and its weight (moves plus their faults) is allowed. */
-  judge(trial: Trial, maxWeight: number): FailingSchedule | undefined {
+  judge(trial: ShrinkTrial, maxWeight: number): FailingSchedule | undefined {
     const { original, work: budget, conditions } = this;
     const { replay } = trial;
     replay.judgeHistory();

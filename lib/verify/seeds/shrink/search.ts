@@ -16,7 +16,7 @@ import type { TranscriptLine } from "../transcript";
 import type { Referee } from "./oracle";
 import { withCrashInStep } from "./shrinker";
 import { weightOf } from "./trial";
-import type { FailingSchedule, Trial } from "./trial";
+import type { FailingSchedule, ShrinkTrial } from "./trial";
 
 /** A recorded move, or a wildcard for any move that is possible at that point. */
 type PlannedMove = TranscriptLine | "any";
@@ -106,7 +106,7 @@ export class Search {
   }
 
   /** Plays a random move that is not a fault, usually the delivery of a recent message. */
-  private playRandomMove(trial: Trial): void {
+  private playRandomMove(trial: ShrinkTrial): void {
     const { random } = this;
     const { replay } = trial;
     const moves: Move[] = [];
@@ -124,7 +124,7 @@ export class Search {
   }
 
   /** Plays the move if the original run has one of its kind at the same node or link. Returns whether it did. */
-  private playIfKnownShape(trial: Trial, move: Move): boolean {
+  private playIfKnownShape(trial: ShrinkTrial, move: Move): boolean {
     return this.movesByShape.has(shapesOf(move)[0]!) && trial.follow({ move: this.withChoices(move) });
   }
 

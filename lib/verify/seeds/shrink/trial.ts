@@ -21,7 +21,7 @@ export interface FailingSchedule {
 /** How to play a move whose message's sending step was removed: `skip` it, or use a message of that kind (`alike`). */
 export type OrphanPolicy = "skip" | "alike";
 
-export class Trial {
+export class ShrinkTrial {
   readonly replay: ScheduleReplayer;
   /** The lines that have been played. `messages` has the message of each at the same index. */
   readonly played: TranscriptLine[] = [];
@@ -101,7 +101,7 @@ export function reproduceFailure(
   start: Beginning,
   lines: readonly TranscriptLine[],
 ): FailingSchedule | undefined {
-  const trial = new Trial(participants, start);
+  const trial = new ShrinkTrial(participants, start);
   const { replay } = trial;
   for (const line of lines) if (!replay.wrong) trial.follow(line);
   replay.judgeHistory();

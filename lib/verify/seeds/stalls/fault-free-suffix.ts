@@ -11,7 +11,7 @@ import { Agenda, Clocks } from "../agenda";
 import type { Deadlines } from "../agenda";
 import { nodeOf } from "../schedule";
 import type { Move } from "../schedule";
-import type { Trial } from "../shrink/trial";
+import type { ShrinkTrial } from "../shrink/trial";
 import { goalOf } from "./stall";
 import type { StallOptions } from "./stall";
 
@@ -45,7 +45,12 @@ const maxMoves = 50_000;
  * Continues the trial's replay with the calm. Undefined if progress is made, or the run fails in another way. `trial`
  * is the replay of the moves before the calm, and `stall` says which progress is required, and how soon.
  */
-export function playCalm(trial: Trial, calm: Calm, stall: StallOptions, network: NetworkOptions): Stalled | undefined {
+export function playCalm(
+  trial: ShrinkTrial,
+  calm: Calm,
+  stall: StallOptions,
+  network: NetworkOptions,
+): Stalled | undefined {
   const { replay, played } = trial;
   // `wrong` is the replay's failure, such as a violated property.
   if (replay.wrong) return undefined;

@@ -11,7 +11,7 @@ import { nodeOf } from "../schedule";
 import type { Beginning, Move } from "../schedule";
 import type { ShrinkBudget } from "../shrink/oracle";
 import { Shrinker } from "../shrink/shrinker";
-import { Trial } from "../shrink/trial";
+import { ShrinkTrial } from "../shrink/trial";
 import { transcribe } from "../transcript";
 import type { TranscriptLine } from "../transcript";
 import { playCalm } from "./fault-free-suffix";
@@ -50,8 +50,8 @@ export function stallAfter(
   calm: Calm,
   budget: ShrinkBudget,
 ): Stall | undefined {
-  // A `Trial` replays moves; here without timing constraints (`untimed`).
-  const trial = new Trial(untimed(participants), start);
+  // A `ShrinkTrial` replays moves; here without timing constraints (`untimed`).
+  const trial = new ShrinkTrial(untimed(participants), start);
   const stalled = recordedMoves.every((move) => trial.follow(move)) ? playCalm(trial, calm, stall, network) : undefined;
   // The budget counts moves, and so does a replay's `now`.
   budget.played += trial.replay.now;
@@ -109,7 +109,8 @@ function minimiseStall(
       if (!budget.isSpent) best = stallAfter(setting, best.start, best.lines, simplify(best.calm!), budget) ?? best;
     }
     const calm: Calm = best.calm!;
-    const failureOf = (trial: Trial): ReplayFailure | undefined => playCalm(trial, calm, stall, network) && noProgress;
+    const failureOf = (trial: ShrinkTrial): ReplayFailure | undefined =>
+      playCalm(trial, calm, stall, network) && noProgress;
     // With at most 16 moves, pairs and ranges of moves are removed too.
     const { lines } = new Shrinker(participants, { ...best, wrong: noProgress }, budget, { wrongOf: failureOf }).shrink(
       16,
@@ -142,7 +143,7 @@ function recordedStall(run: Run, { participants, stall }: StallSetting): Stall |
   const { start, lines: allLines } = transcribe(run.trace, participants, { withLossesAtDownNodes: true });
   const startTimes = stall.until ? [stall.afterMs] : longWaits(run, stall);
   for (const fromMs of startTimes) {
-    const trial = new Trial(untimed(participants), start);
+    const trial = new ShrinkTrial(untimed(participants), start);
     const lines = allLines.filter(({ atMs = 0 }) => atMs <= fromMs);
     for (const line of lines) trial.follow(line);
     if (!stall.until && openOperations(trial.replay).length === 0) continue;

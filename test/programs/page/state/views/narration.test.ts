@@ -2,7 +2,7 @@
 // @vitest-environment-options { "ownProcess": "narration" }
 import { attributes, click, texts } from "./dom";
 import { expect, test, vi } from "vitest";
-import { Story } from "../../../../../app/page/player/narration";
+import { PlayerStory } from "../../../../../app/page/player/narration";
 import type { PlayerModel } from "../../../../../lib/draw/player/model";
 import { nodeColour } from "../../../../../lib/draw/theme";
 
@@ -36,7 +36,7 @@ function open(original = modelOf(), isChangeable = true) {
     keepGoing: vi.fn<() => void>(),
     isChangeable,
   };
-  const story = new Story(original, actions);
+  const story = new PlayerStory(original, actions);
   document.body.replaceChildren(story.head, story.foot);
   const goTo = (place: number, model = original): void => {
     story.stop = stops[place]!;

@@ -37,7 +37,7 @@ describe("SWIM (Das, Gupta and Motivala 2002, section 3.1): the first member not
     expect(Math.abs(meanRounds(10, 2000) / 1.53 - 1)).toBeLessThan(0.04);
   });
 
-  test("n = 60, near the limit e / (e − 1) = 1.58: within 8% over 400 crashes", () => {
-    expect(Math.abs(meanRounds(60, 400) / (Math.E / (Math.E - 1)) - 1)).toBeLessThan(0.08);
+  test("n = 30, where the formula is within 1% of its limit e / (e − 1) = 1.58: within 8% over 400 crashes", () => {
+    expect(Math.abs(meanRounds(30, 400) / (Math.E / (Math.E - 1)) - 1)).toBeLessThan(0.08);
   });
 });

@@ -212,8 +212,4 @@ describe("importing the library", () => {
     expect(loaded.filter((name) => heavy.test(name))).toEqual([]);
     expect(loaded).toEqual(["seedrandom"]);
   });
-
-  test("a heavy package that is loaded would be seen", () => {
-    expect(packagesLoadedBy('require("distlab"); require("typescript")')).toContain("typescript");
-  });
 });

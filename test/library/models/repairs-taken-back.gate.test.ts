@@ -6,8 +6,9 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { compileFunction } from "node:vm";
-import { build } from "esbuild";
-import { expect, test } from "vitest";
+import { context } from "esbuild";
+import type { BuildContext, PluginBuild } from "esbuild";
+import { beforeAll, expect, test } from "vitest";
 
 const root = join(import.meta.dirname, "../../..");
 
@@ -99,10 +100,13 @@ function sourceWith({ file, undo }: KnownFault): string {
   return source;
 }
 
-/** The failure of the subject, in a copy of the library with the fault. */
-async function failureWith(known: KnownFault): Promise<string | undefined> {
-  const contents = sourceWith(known);
-  const { outputFiles } = await build({
+/** The file that the next bundle has in place of the repaired one. */
+let faulty: { readonly path: string; readonly contents: string } | undefined;
+/** One bundler for all faults, since it then parses the library only once. */
+let bundler: BuildContext<{ write: false }>;
+
+beforeAll(async () => {
+  bundler = await context({
     stdin: {
       contents: 'export * from "./index"; export * from "./subject";',
       resolveDir: join(root, "test/library/protocols/subjects"),
@@ -116,13 +120,21 @@ async function failureWith(known: KnownFault): Promise<string | undefined> {
     plugins: [
       {
         name: "the fault",
-        setup: (bundler) =>
-          bundler.onLoad({ filter: /\.ts$/ }, ({ path }) =>
-            path === join(root, "lib/protocols", known.file) ? { contents, loader: "ts" } : undefined,
-          ),
+        setup({ onLoad }: PluginBuild) {
+          onLoad({ filter: /[\\/]protocols[\\/]/ }, ({ path }) =>
+            path === faulty?.path ? { contents: faulty.contents, loader: "ts" } : undefined,
+          );
+        },
       },
     ],
   });
+  return () => bundler.dispose();
+});
+
+/** The failure of the subject, in a copy of the library with the fault. */
+async function failureWith(known: KnownFault): Promise<string | undefined> {
+  faulty = { path: join(root, "lib/protocols", known.file), contents: sourceWith(known) };
+  const { outputFiles } = await bundler.rebuild();
   const copy = {
     exports: {} as typeof import("../protocols/subjects") & typeof import("../protocols/subjects/subject"),
   };

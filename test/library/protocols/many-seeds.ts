@@ -24,8 +24,8 @@ export const firstSeedsOf = (subject: string): readonly number[] => [
   ...(regressionSeeds[subject] ?? []),
 ];
 
-export function* seedsOf(subject: string): Generator<number> {
-  for (let seed = 1; seed <= count; seed++) yield seed;
-  yield* regressionSeeds[subject] ?? [];
+/** The seeds of the gate, and of the search. */
+export function* furtherSeeds(): Generator<number> {
+  for (let seed = 6; seed <= count; seed++) yield seed;
   if (isSoak) yield* seedsFor(3);
 }

@@ -1,12 +1,11 @@
 /** Several leaders: everybody is answered, the copies come together again, and what that costs. */
 import { describe, expect, test } from "vitest";
-import { always, explore, multiLeader, multiLeaderRules, multiLeaderWith, partition, simulate } from "distlab";
-import type { LeaderState, LeaderVersion, MultiLeaderOptions, MultiLeaderState, Run } from "distlab";
-import { quietMeansEqual, replicasCanAgree, somethingIsStored } from "../../../lib/protocols/replication/multi-leader";
+import { explore, multiLeader, multiLeaderRules, multiLeaderWith, partition, simulate } from "distlab";
+import type { LeaderState, LeaderVersion, MultiLeaderOptions, Run } from "distlab";
 import { expectTrace } from "../../support/traces";
+import { arrivedMeansEqual, write } from "./multi-leader-setup";
 
 const read = (at: string) => ({ kind: "read", at }) as const;
-const write = (value: string, at: string) => ({ kind: "write", value, at }) as const;
 
 const held = (run: Run, replicas: readonly string[]): unknown[] =>
   replicas.map((node) => (run.states[node] as LeaderState).versions.map(({ value }) => value));
@@ -58,46 +57,6 @@ describe("multi-leader replication (Saito and Shapiro 2005)", () => {
     });
     expect(held(run, ["A", "B", "C"])).toEqual([["green"], ["green"], ["green"]]);
   });
-
-  test.each([
-    ["last write wins", 264],
-    ["keep all", 312],
-  ] as const)(
-    "exhaustively, two replicas and two writers, %s: no run gets stuck before they agree",
-    (conflicts, states) => {
-      const clients = { ann: [write("red", "A")], ben: [write("blue", "B")] };
-      const found = explore({
-        protocol: multiLeader({ replicas: 2, conflicts, clients }),
-        firings: 2,
-        properties: [quietMeansEqual, replicasCanAgree, arrivedMeansEqual, somethingIsStored],
-      });
-      expect([found.complete, found.counterexample, found.distinct]).toEqual([true, undefined, states]);
-    },
-  );
-
-  test.each([
-    ["last write wins", { drops: 1 }, 4600],
-    ["last write wins", { crashes: { A: 1 }, restarts: { A: 1 } }, 14_620],
-    ["last write wins", { duplicates: 1 }, 14_064],
-    ["keep all", { drops: 1 }, 6070],
-    ["keep all", { crashes: { A: 1 }, restarts: { A: 1 } }, 18_130],
-    ["keep all", { duplicates: 1 }, 18_484],
-  ] as const)("exhaustively, %s, with %j: no run gets stuck before they agree", (conflicts, faults, distinct) => {
-    const clients = { ann: [write("red", "A")], ben: [write("blue", "B")] };
-    const found = explore({
-      protocol: multiLeader({ replicas: 2, conflicts, clients }),
-      firings: 3,
-      properties: [quietMeansEqual, replicasCanAgree, somethingIsStored],
-      faults,
-    });
-    expect([found.counterexample, found.complete, found.distinct]).toEqual([undefined, true, distinct]);
-  });
-});
-
-/** Where no message is lost, the replicas need not wait for a timer: what has arrived is enough. */
-const arrivedMeansEqual = always<MultiLeaderState>("when every message has arrived, all hold the same", (world) => {
-  const [one, other] = ["A", "B"].map((node) => (world.state(node) as LeaderState).versions.map(({ tag }) => tag));
-  return world.messages.length > 0 || JSON.stringify(one) === JSON.stringify(other);
 });
 
 describe("a rule that depends on the order of arrival", () => {

@@ -1,9 +1,10 @@
 /** Remote calls: at most once, at least once, and an effect that happens exactly once. */
 import { describe, expect, test } from "vitest";
-import { crash, drop, explore, remoteCall, simulate } from "distlab";
-import type { Exploration, Protocol, RemoteCallOptions, Run, ServerState } from "distlab";
-import { atMostOnce, noLie } from "../../../lib/protocols/services/remote-call";
+import { crash, drop, remoteCall, simulate } from "distlab";
+import type { Protocol, RemoteCallOptions, Run, ServerState } from "distlab";
+import { atMostOnce } from "../../../lib/protocols/services/remote-call";
 import { expectTrace } from "../../support/traces";
+import { everything } from "./remote-call-setup";
 
 const pay = { calls: [{ pay: 30 }, { pay: 12 }, { pay: 7 }] } satisfies RemoteCallOptions;
 
@@ -38,27 +39,6 @@ describe("a remote call (Birrell and Nelson 1984)", () => {
       simulate({ protocol: remoteCall({ ...pay, remember }), faults, properties: [atMostOnce] }).violation !==
       undefined;
     expect([twice("in memory"), twice("on disk")]).toEqual([true, false]);
-  });
-
-  const everything = (remember: "nowhere" | "on disk", knockedOut: readonly string[] = []): Exploration =>
-    explore({
-      protocol: remoteCall({ calls: [{ pay: 30 }, { pay: 12 }], attempts: 2, remember }),
-      nodes: ["client", "server"],
-      properties: [atMostOnce, noLie],
-      faults: { drops: 1, duplicates: 1, crashes: 2, restarts: 2 },
-      firings: 3,
-      knockedOut,
-    });
-
-  test("in every interleaving of two calls with a loss, a copy and two crashes: at most once, and no lie", () => {
-    const found = everything("on disk");
-    expect([found.complete, found.counterexample, found.distinct]).toMatchInlineSnapshot(`
-      [
-        true,
-        undefined,
-        131934,
-      ]
-    `);
   });
 
   test("without memory a call is performed twice after 2 steps; without saves an answer is a lie after 3", () => {

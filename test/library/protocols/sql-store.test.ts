@@ -1,44 +1,13 @@
 /** Transactions in SQL: what they end with in every order, and what is said about SQL outside the subset. */
-import { describe, expect, test } from "vitest";
-import {
-  anomalies,
-  crash,
-  duplicate,
-  endings,
-  explore,
-  isolationLevels,
-  sideBySide,
-  simulate,
-  sqlStore,
-  sqlStoreWith,
-  transactionalStore,
-} from "distlab";
-import type { SqlStoreOptions } from "distlab";
+import { expect, test } from "vitest";
+import { crash, duplicate, endings, isolationLevels, sideBySide, simulate, sqlStore, sqlStoreWith } from "distlab";
+import { add, book, read, store, tables, write } from "./sql-store-setup";
+import type { Level } from "./sql-store-setup";
 
-type Level = NonNullable<SqlStoreOptions["isolation"]>;
-
-const tables = `
-  create table t (k text primary key, n int); insert into t values ('x', 0), ('xy', 0);
-  create table duty (who int primary key); insert into duty values (1), (10);
-  create table booking (who int primary key);`;
-const store = (isolation: Level, bodies: readonly string[], more = {}) =>
-  sqlStore({
-    isolation,
-    tables,
-    transactions: Object.fromEntries(bodies.map((body, at) => [`T${at + 1}`, `begin; ${body} commit;`])),
-    ...more,
-  });
 const ends = (isolation: Level, bodies: readonly string[], more = {}) =>
   endings(store(isolation, bodies, more), {}, ({ DB }) => DB.tables["t"]!["x"]!).values;
 const run = (bodies: readonly string[], more = {}) =>
   simulate({ protocol: store("read committed", bodies, more), network: { latencyMs: 10 } });
-const read = (key: string) => `select n into v from t where k = '${key}';`;
-const write = (key: string, value: string | number) => `update t set n = ${value} where k = '${key}';`;
-const add = read("x") + write("x", "v + 1");
-const leave = (who: number) =>
-  `select count(*) into v from duty; if v > 1 then delete from duty where who = ${who}; end if;`;
-const book = (who: number) =>
-  `select count(*) into v from booking; if v = 0 then insert into booking values (${who}); end if;`;
 
 test("a reply that comes twice does not carry a client past its commit", () => {
   const faults = [duplicate({ from: "DB", to: "T1", nth: 1 })];
@@ -66,24 +35,6 @@ test("a rule of one's own decides whether a row may be written", () => {
   expect(endsWith(() => true)).toEqual([1, 2]);
   expect(endsWith(() => false)).toEqual([0]);
   expect(() => sqlStoreWith({} as never)).toThrow("mayWrite");
-});
-
-describe("the anomalies in SQL occur at the same levels as those of the library", () => {
-  const inSql = [
-    [write("x", 1) + write("xy", 1), write("x", 2) + write("xy", 2)],
-    [`${write("x", 1)} if 1 = 1 then rollback; end if;`, read("x")],
-    [add, add],
-    [read("x") + read("x"), write("x", 1)],
-    ["select count(*) from duty; select count(*) from duty;", "insert into duty values (2);"],
-    [book(1), book(2)],
-    [read("x") + read("xy"), write("x", -40) + write("xy", 40)],
-    [leave(1), leave(10)],
-  ];
-  test.each(anomalies.map((anomaly, at) => ({ ...anomaly, bodies: inSql[at]! })))("$name", ({ example, bodies }) => {
-    expect(isolationLevels.map((level) => explore({ protocol: store(level, bodies) }).holds)).toEqual(
-      isolationLevels.map((isolation) => explore({ protocol: transactionalStore({ isolation, ...example }) }).holds),
-    );
-  });
 });
 
 test("an update is lost, unless the database adds, the read locks, or a stronger level retries", () => {

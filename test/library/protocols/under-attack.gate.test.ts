@@ -1,6 +1,6 @@
 /** Every protocol under the adversary with more seeds than in the quick tests; and every oracle catches a twin. */
 import { describe, expect, test } from "vitest";
-import { seedsOf } from "./many-seeds";
+import { furtherSeeds } from "./many-seeds";
 import { subjects } from "./subjects";
 import { firstFailure, judge } from "./subjects/subject";
 import { twins } from "./subjects/twins";
@@ -8,7 +8,7 @@ import { twins } from "./subjects/twins";
 test.each(Object.keys(subjects))("%s withstands the adversary", (name) => {
   const failures: string[] = [];
   let neverHeld: readonly string[] | undefined;
-  for (const seed of seedsOf(name)) {
+  for (const seed of furtherSeeds()) {
     if (failures.length === 5) break;
     const { run, wrong } = judge(subjects[name]!, seed);
     if (wrong !== undefined) failures.push(`seed ${seed}: ${wrong}`);

@@ -1,4 +1,4 @@
-/** Every protocol under the adversary, judged by its contract and by what its clients saw; and every oracle catches a twin. */
+/** Every protocol under the adversary, judged by its contract and by what its clients saw, with a few seeds. */
 import { readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import * as distlab from "distlab";

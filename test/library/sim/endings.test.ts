@@ -2,7 +2,7 @@
 import { inspect } from "node:util";
 import { describe, expect, test } from "vitest";
 import { always, sometimes } from "../../../lib/base/protocol";
-import type { Property, Protocol, World } from "../../../lib/base/protocol";
+import type { Property, World } from "../../../lib/base/protocol";
 import { crash, simulate } from "../../../lib/sim";
 import type { Run, SimulateOptions } from "../../../lib/sim";
 import { atBoot, eventsOf, ticker } from "./small";
@@ -33,42 +33,6 @@ describe("a run ends", () => {
   test("after so many events", () => {
     const run = ticks({ maxEvents: 10 });
     expect([run.why, run.events]).toEqual(["events", 10]);
-  });
-
-  test("with a million events without time passing, and says so", () => {
-    const loop: Protocol<null, "again"> = {
-      name: "loop",
-      members: ["A"],
-      start(_self, _saved, out) {
-        out.send("A", "again");
-        return null;
-      },
-      onMessage: (_state, _message, _from, out) => out.send("A", "again"),
-    };
-    const run = simulate({ protocol: loop, trace: false });
-    expect([run.why, run.endedAtMs]).toEqual(["events", 0]);
-    expect(run.notes[0]).toContain("1000000 events happened at 0 ms without any time passing");
-  });
-
-  test("not at a timer that was cancelled or set again, nor do such timers pile up", () => {
-    const resetting: Protocol<null, "ping", "idle"> = {
-      name: "resetting",
-      members: ["A", "B"],
-      start(self, _saved, out) {
-        if (self === "A") out.send("B", "ping");
-        return null;
-      },
-      onMessage(_state, _message, from, out) {
-        out.setTimer("idle", [5000, 5000]);
-        if (out.localTime < 1000) out.send(from, "ping");
-        else out.cancelTimer("idle");
-      },
-      onTimer() {},
-    };
-    const run = simulate({ protocol: resetting, network: { latencyMs: 0.01 }, trace: false });
-    expect(run.events).toBeGreaterThan(90_000);
-    // The one that pinged last still has its timer set.
-    expect([run.why, Math.round(run.endedAtMs)]).toEqual(["quiet", 6000]);
   });
 });
 

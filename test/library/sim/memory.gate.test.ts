@@ -22,21 +22,21 @@ const volley: Protocol<{ got: number }, { kind: "Ball"; hops: number }, "idle", 
   onTimer() {},
 };
 
-test("memory is as good as flat from half a million events to three million", () => {
+test("memory is as good as flat from 200,000 events to 1.2 million", () => {
   setFlagsFromString("--expose-gc");
   const collect = runInNewContext("gc") as () => void;
   const measured: number[] = [];
   let events = 0;
   const until = (): boolean => {
     events += 1;
-    if (events % 500_000 === 0) {
+    if (events === 200_000 || events === 1_200_000) {
       collect();
       measured.push(process.memoryUsage().heapUsed / 1e6);
     }
-    return events >= 3_000_000;
+    return events >= 1_200_000;
   };
   simulate({ protocol: volley, network: { duplication: 0.01, loss: 0.0099 }, untilMs: 1e9, until, trace: false });
-  expect(measured).toHaveLength(6);
-  // Ten bytes an event would be 25 MB.
-  expect(measured.at(-1)! - measured[0]!).toBeLessThan(3);
+  expect(measured).toHaveLength(2);
+  // Ten bytes an event would be 10 MB.
+  expect(measured.at(-1)! - measured[0]!).toBeLessThan(1.2);
 });

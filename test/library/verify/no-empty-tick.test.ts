@@ -13,25 +13,8 @@ import {
 } from "distlab";
 import type { AnyProtocol, Property } from "distlab";
 import { describe, expect, test } from "vitest";
-
-/** A sends B two messages, and B's timer fires once. Handlers are written as in plain JavaScript. */
-const counter = (handlers: object, first: unknown = { count: 0, box: {}, log: [{ count: 7 }] }) =>
-  ({
-    name: "counter",
-    members: ["A", "B"],
-    start(self, _saved, out) {
-      if (self === "A") for (const by of [1, 2]) out.send("B", { kind: "Add", by });
-      else out.setTimer("tick", [50, 50]);
-      return structuredClone(first);
-    },
-    onMessage: (state) => void ((state as State).count += 1),
-    onTimer() {},
-    ...handlers,
-  }) as AnyProtocol;
-
-type State = { count: number; box: object; log: { count: number }[] };
-type Out = Parameters<AnyProtocol["start"]>[2];
-const isUp = always("B is up", (world) => world.state("B") !== null);
+import { counter, isUp } from "./no-empty-tick-setup";
+import type { Out, State } from "./no-empty-tick-setup";
 
 type Host = (protocol: AnyProtocol, properties?: readonly Property[]) => unknown;
 const hosts: readonly (readonly [string, Host])[] = [
@@ -415,14 +398,6 @@ describe("an exploration", () => {
     expect([found.holds, found.remarks]).toEqual([false, [expect.stringContaining("no step was taken")]]);
   });
 
-  test("ends a loop that keeps sending", () => {
-    const onTimer = (_state: State, _timer: string, out: Out) => {
-      for (let sent = 0; sent <= 1_000_000; sent++) out.send("A", null);
-      throw new Error("the loop came to its end");
-    };
-    expect(() => explore({ protocol: counter({ onTimer }) })).toThrow("more than 1,000,000 messages in one step");
-  });
-
   test("does not blame the order of fields for a switch outside the state", () => {
     let calls = 0;
     const onMessage = (state: State) => void (state.count = calls++ % 2);
@@ -470,13 +445,6 @@ describe("many seeds", () => {
     const protocol = withoutGuards(raftElection({ members: 3 }), ["votes only in the current term"]);
     const report = checkSeeds({ seeds: 2, run: (seed) => ({ protocol, untilMs: seed === 1 ? 1 : 1000 }) });
     expect([report.holds, report.remarks]).toEqual([true, []]);
-  });
-
-  test("fail at once where time never advances", () => {
-    const echo = counter({ onTimer: (_state: State, _timer: string, out: Out) => out.setTimer("tick", [0, 0]) });
-    const report = checkSeeds({ seeds: 3, run: () => ({ protocol: echo }), properties: [isUp] });
-    expect([report.total, report.passed]).toEqual([1, 0]);
-    expect(String(report)).toMatch(/Time never advances beyond 50 ms.*onTimer\(tick\) on node B/);
   });
 });
 

@@ -17,6 +17,7 @@ import {
 import { keyLinesOf } from "../../../../lib/explain/line-coverage/effects";
 import { rulesOf } from "../../../../lib/explain/line-coverage/hits-to-lines";
 import type { linesOfRun } from "../../../../lib/explain/line-coverage/replay-with-counters";
+import { lazy } from "../../../support/lazy";
 
 const protocols = join(import.meta.dirname, "../../../../lib/protocols");
 const files = new Map<string, CodeFile>();
@@ -85,6 +86,11 @@ function stepsOf(options: Library.RaftOptions = {}, samsNext: Operations = [], m
 
 type Steps = ReturnType<typeof stepsOf>;
 
+const plainRun = lazy(() => stepsOf());
+const withRead = lazy(() => stepsOf({}, [whoseSeat]));
+const withLease = lazy(() => stepsOf({ reads: "lease" }, [whoseSeat]));
+const withChange = lazy(() => stepsOf({}, [{ kind: "changeMembers", members: ["A", "C", "D", "E"] }]));
+
 const filesIn = (steps: Steps): string[] =>
   [...new Set(steps.flatMap(({ rules }) => rules.map(({ file }) => file)))].toSorted();
 
@@ -111,11 +117,11 @@ const figure2 = [
 ];
 
 test("each step opens on the paper's rule, under its name", () => {
-  expect(openings(stepsOf())).toEqual(figure2);
+  expect(openings(plainRun())).toEqual(figure2);
 });
 
 test("a leader's commit opens on the majority rule and the new commit index, without the dispatcher", () => {
-  const { keyLines } = stepsOf().find(
+  const { keyLines } = plainRun().find(
     ({ event, fields }) => event.kind === "deliver" && fields.includes("commitIndex"),
   )!;
   expect(keyLines).toContain("const index = committedIndex(this.members(), state.matchIndex);");
@@ -125,7 +131,7 @@ test("a leader's commit opens on the majority rule and the new commit index, wit
 });
 
 test("each change after the boot has a line, and a log's entries go by their indexes", () => {
-  const steps = stepsOf().filter(({ event }) => event.kind !== "start");
+  const steps = plainRun().filter(({ event }) => event.kind !== "start");
   for (const { fields, keyLines } of steps) {
     const effects = keyLines.filter((line) => line.startsWith("*")).join();
     for (const [name] of fields.flatMap((field) => [...field.matchAll(/^\w+/g)])) expect(effects).toContain(name);
@@ -134,13 +140,11 @@ test("each change after the boot has a line, and a log's entries go by their ind
 });
 
 test("a read changes nothing about that, and opens on the rule for reads", () => {
-  expect(openings(stepsOf({}, [whoseSeat]))).toEqual(
-    [...figure2, "ClientRequest: clientRequest in raft/reads"].toSorted(),
-  );
+  expect(openings(withRead())).toEqual([...figure2, "ClientRequest: clientRequest in raft/reads"].toSorted());
 });
 
 test("a run without extensions runs every rule of raft.ts, and after the boot no other but the machine's", () => {
-  const steps = stepsOf();
+  const steps = plainRun();
   const ran = new Set(steps.flatMap(({ rules }) => rules.flatMap(({ file, from }) => (file === "raft" ? from : []))));
   const neverRan = files.get("raft")!.rules.filter(({ name, from }) => name !== "constructor" && !ran.has(from));
   // The complete server reads its members from its state.
@@ -148,28 +152,28 @@ test("a run without extensions runs every rule of raft.ts, and after the boot no
   expect(filesIn(steps.filter(({ event }) => event.kind !== "start"))).toEqual(["raft", "raft/key-value"]);
 });
 
-test.each<[string[], Library.RaftOptions, Operations]>([
-  [[], {}, []],
-  [["raft/pre-vote"], { preVote: true }, []],
-  [["raft/snapshots"], { snapshotAfter: 2 }, []],
-  [["raft/reads"], {}, [whoseSeat]],
-  [["raft/reads"], { reads: "lease" }, [whoseSeat]],
-  [["raft/membership"], {}, [{ kind: "changeMembers", members: ["A", "C", "D", "E"] }]],
-])("only the extensions that a run uses take part in it: %j", (used, options, operations) => {
-  expect(filesIn(stepsOf(options, operations))).toEqual([...always, ...used].toSorted());
+test.each<[string[], () => Steps]>([
+  [[], plainRun],
+  [["raft/pre-vote"], () => stepsOf({ preVote: true })],
+  [["raft/snapshots"], () => stepsOf({ snapshotAfter: 2 })],
+  [["raft/reads"], withRead],
+  [["raft/reads"], withLease],
+  [["raft/membership"], withChange],
+])("only the extensions that a run uses take part in it: %j", (used, steps) => {
+  expect(filesIn(steps())).toEqual([...always, ...used].toSorted());
 });
 
 test("a change of members is shown with the line that makes it", () => {
-  const steps = stepsOf({}, [{ kind: "changeMembers", members: ["A", "C", "D", "E"] }]);
+  const steps = withChange();
   const changing = steps.filter(({ event, fields }) => event.kind !== "start" && fields.includes("members"));
   expect(changing).not.toEqual([]);
   for (const { rules } of changing) expect(rules.map(({ name }) => name)).toContain("findMembers");
 });
 
 test("leases take part only where reads use them", () => {
-  const usesLease = (options: Library.RaftOptions): boolean =>
-    stepsOf(options, [whoseSeat]).some(({ rules }) => rules.some(({ name }) => /Lease|mayVote/.test(name)));
-  expect([usesLease({}), usesLease({ reads: "lease" })]).toEqual([false, true]);
+  const usesLease = (steps: Steps): boolean =>
+    steps.some(({ rules }) => rules.some(({ name }) => /Lease|mayVote/.test(name)));
+  expect([usesLease(withRead()), usesLease(withLease())]).toEqual([false, true]);
 });
 
 test("Read the protocol opens chapter 15 on the paper's rules", () => {

@@ -7,8 +7,7 @@ import type { HistoryModel } from "../../../../lib/verify/history/model";
 import { models } from "../../../../lib/verify/history/models";
 import { historyOf, read, write } from "./histories";
 import type { Short } from "./histories";
-
-const verdict = (model: HistoryModel, ...rows: readonly Short[]) => checkLinearizable(historyOf(...rows), model);
+import { dequeue, enqueue, hard, verdict } from "./linearizable-setup";
 
 describe("a register", () => {
   const register = models.register();
@@ -182,8 +181,6 @@ describe("operations that never returned", () => {
 });
 
 describe("the other models", () => {
-  const enqueue = (value: Data): Data => ({ kind: "enqueue", value });
-  const dequeue: Data = { kind: "dequeue" };
   const one = (kind: string, value: Data): Data => ({ kind, value });
 
   test("a queue gives each value once, in order", () => {
@@ -201,22 +198,6 @@ describe("the other models", () => {
     });
     expect(verdict(queue, ...before, ["B", dequeue, 2, 4, 5]).wrong).toEqual([0, 1, 2]);
     expect(verdict(queue, ...before, ["B", dequeue, null, 4, 5]).verdict).toBe("violation");
-  });
-
-  test("a long queue's mistake is small", () => {
-    const rows: Short[] = [];
-    for (let at = 0; at < 300; at++) {
-      rows.push(["A", enqueue(at), null, 10 * at, 10 * at + 4], ["B", dequeue, at, 10 * at + 1, 10 * at + 9]);
-    }
-    const found = verdict(
-      models.queue(),
-      ...rows,
-      ["A", enqueue(900), null, 9_000, 9_001],
-      ["B", dequeue, 3, 9_010, 9_020],
-    );
-    expect(found.verdict).toBe("violation");
-    expect(found.wrong!.length).toBeLessThanOrEqual(4);
-    expect(found.wrong).toContain(601);
   });
 
   test("a set knows what is in", () => {
@@ -276,43 +257,12 @@ describe("the other models", () => {
 });
 
 describe("limits", () => {
-  const clients = 24;
-  /** All values are put in at once, and come out in an order that says nothing until the last. */
-  const hard = [
-    ...Array.from({ length: clients }, (_, value): Operation => {
-      return { client: `A${value}`, operation: { kind: "enqueue", value }, result: null, invoked: 0, returned: 10 };
-    }),
-    ...Array.from({ length: clients }, (_, value): Operation => {
-      const result = value === clients - 1 ? 99 : value;
-      return { client: `B${value}`, operation: { kind: "dequeue" }, result, invoked: 20, returned: 30 };
-    }),
-  ];
-
-  test("a search that would keep too many configurations answers unknown", () => {
-    const found = checkLinearizable(hard, models.queue(), { configurationsMax: 100, timeLimitMs: 600_000 });
-    expect(found).toMatchObject({
-      verdict: "unknown",
-      why: "the search ended without a result because there were more than configurationsMax (100) configurations",
-    });
-    expect(String(found)).toMatch(/^linearizable\? unknown: the search ended/);
-  });
-
   test("a search that takes too long answers unknown, in time", () => {
     const found = checkLinearizable(hard, models.queue(), { timeLimitMs: 50 });
     expect(found).toMatchObject({
       verdict: "unknown",
       why: "the search ended without a result because timeLimitMs (50) was reached",
     });
-  });
-
-  test("a violation of one key is found although another key is beyond its means", () => {
-    const model: HistoryModel = {
-      ...models.queue(),
-      partition: (operation) => String((operation as { queue?: string }).queue),
-    };
-    const small = historyOf(["Z", { kind: "dequeue", queue: "small" }, 5, 0, 1]);
-    const found = checkLinearizable([...hard, ...small], model, { configurationsMax: 100 });
-    expect(found).toMatchObject({ verdict: "violation", wrong: [2 * clients] });
   });
 
   test("what is not allowed is named before anything runs", () => {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { check } from "distlab";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { courseRoot } from "../../app/course/paths";
-import { runDistlab } from "../notebooks/runs/run-chapters";
+import { runDistlab } from "../notebooks/runs/run-distlab";
 
 const id = "05-two-generals/idempotent-receiver";
 
@@ -17,11 +17,11 @@ function beginWithFileIn(folder: string): void {
 }
 
 test.each([
-  ["test/exercises", 1, "0 of 11"],
-  ["solutions", 0, "11 of 11"],
-])("distlab check of the file in %s ends with %i, and gives %s points", (folder, status, points) => {
+  ["test/exercises", false, "0 of 11"],
+  ["solutions", true, "11 of 11"],
+])("distlab check of the file in %s succeeds: %s, and gives %s points", async (folder, isOk, points) => {
   beginWithFileIn(folder);
-  expect(runDistlab("check", id)).toEqual({ status, text: expect.stringContaining(points) });
+  expect(await runDistlab("check", id)).toEqual({ isOk, text: expect.stringContaining(points) });
 });
 
 test.each([

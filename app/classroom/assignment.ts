@@ -1,17 +1,12 @@
 /**
  * `assignment.json`, beside an assignment's reports: what it was graded with, so that the next `distlab grade` needs no
- * options and gives the same marks. `readAssignment` also makes one from the reports of 0.12.0 and 0.13.0.
+ * options and gives the same marks.
  */
-import { join, posix, relative, resolve } from "node:path";
-import { isStaged } from "../../lib/course/grading/forms";
-import { exerciseIds } from "../../lib/course/grading/loader";
-import { formerlyGradedAmong } from "../course/chapter-exercises";
+import { join, relative, resolve } from "node:path";
 import { decodeText } from "../course/encoding";
 import type { ChapterExercises, WeekAssignment } from "../course/plan/plan";
 import { readIfPresent, writeAtomically } from "../work/disk/files";
 import { isJsonFields, parseJsonFields } from "../work/json-fields";
-import { readLastResults } from "./reports/changed-scores";
-import { readLastCommand } from "./reports/grading-run";
 
 export const assignmentFile = "assignment.json";
 
@@ -44,11 +39,11 @@ export interface Assignment {
   readonly chapterExercises?: ChapterExercises;
   /** The teacher has confirmed that the submissions are this assignment's, although most have no answer to it. */
   readonly hasFewAnswers?: true | undefined;
-  /** The values of `--extension` with which 0.13.0 wrote the reports. They move into extensions.csv. */
+  /** The values of `--extension` with which the reports were written, and which extensions.csv does not have yet. */
   readonly formerExtensions?: readonly string[];
 }
 
-const withPaths = (options: MarkingOptions, convert: (path: string) => string): MarkingOptions => ({
+export const withPaths = (options: MarkingOptions, convert: (path: string) => string): MarkingOptions => ({
   ...options,
   roster: options.roster && convert(options.roster),
   groups: options.groups && convert(options.groups),
@@ -66,14 +61,13 @@ const isOption = ([name, value]: [string, unknown]): boolean => {
 };
 
 /**
- * @param cwd the folder against which the paths in a command of 0.13.0 are resolved
- * @returns undefined if nothing was graded into `out`
+ * @returns undefined if `out` has no such file
  * @throws Error if an edit has damaged the file
  */
-export async function readAssignment(out: string, root: string, cwd: string): Promise<Assignment | undefined> {
+export async function readAssignmentFile(out: string): Promise<Assignment | undefined> {
   const path = join(out, assignmentFile);
   const bytes = await readIfPresent(path);
-  if (bytes === null) return await assignmentInReports(out, root, cwd);
+  if (bytes === null) return undefined;
   const fields = parseJsonFields(decodeText(bytes));
   const options = fields?.["options"];
   if (!isJsonFields(options) || !Object.entries(options).every(isOption))
@@ -81,46 +75,6 @@ export async function readAssignment(out: string, root: string, cwd: string): Pr
       `${path} is not JSON with valid "options". Undo your edit, or delete the file and give the options again`,
     );
   return { ...fields, options: withPaths(options, (file) => resolve(out, file)) };
-}
-
-/** The values of each option in a command's words. */
-function optionsIn(command: readonly string[]): ReadonlyMap<string, readonly string[]> {
-  const options = new Map<string, string[]>();
-  let values: string[] = [];
-  for (const word of command) {
-    const [, name, value] = /^--([\w-]+)(?:=(.*))?$/s.exec(word) ?? [];
-    if (name !== undefined) options.set(name, (values = options.get(name) ?? []));
-    if (name === undefined || value !== undefined) values.push(value ?? word);
-  }
-  return options;
-}
-
-async function assignmentInReports(out: string, root: string, cwd: string): Promise<Assignment | undefined> {
-  const graded = (await readLastResults(out)).flatMap(({ exercises }) => exercises);
-  if (graded.length === 0) return undefined;
-  const ids = [...new Set(graded.map(({ id }) => id))];
-  const given = optionsIn(await readLastCommand(out));
-  const valueOf = (name: string): string | undefined => given.get(name)?.[0];
-  const formerSets = [...Map.groupBy(exerciseIds(root), (id) => posix.dirname(id))].map(
-    ([chapter, own]) => [chapter, formerlyGradedAmong(root, own)] as const,
-  );
-  const options: MarkingOptions = {
-    week: valueOf("week"),
-    exercise: given.has("exercise") ? ids : undefined,
-    stage: Number(valueOf("stage")) || undefined,
-    deadline: valueOf("deadline"),
-    roster: valueOf("roster"),
-    groups: valueOf("groups"),
-    assignment: valueOf("assignment"),
-    seedFrom: valueOf("seed-from"),
-  };
-  return {
-    options: withPaths(options, (path) => resolve(cwd, path)),
-    exercises: given.has("exercise") || given.has("week") ? ids : undefined,
-    stage: Math.max(...graded.filter(isStaged).map(({ stages }) => stages.length)) || undefined,
-    chapterExercises: Object.fromEntries(formerSets.filter(([, set]) => set.every((id) => ids.includes(id)))),
-    formerExtensions: given.get("extension")?.filter((word) => word.includes("=")) ?? [],
-  };
 }
 
 /**

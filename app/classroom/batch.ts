@@ -362,7 +362,7 @@ const unreadWorkDoubt = (names: readonly string[]): string =>
 interface StoredResult {
   /** A hash of everything that the result depends on. */
   readonly version: string;
-  /** Missing up to release 0.6.0, in which `--seed-from` gave each learner other seeds. */
+  /** What `--seed-from` has added to the seeds. Default 0. */
   readonly seedOffset?: number;
   readonly result: SubmissionResult;
   /** The remarks about judging. Remarks about files are regenerated in each run. */

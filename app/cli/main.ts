@@ -45,7 +45,7 @@ linkLibrary({ course, learner });
 // An update that changes files, even one by an earlier release, ends by running the new program with `--version`, and
 // shows its standard error. This is thus the place to report and complete the chapter merges of earlier updaters.
 if (process.argv[2] === "--version" && existsSync(join(course, ".distlab/kept"))) {
-  const { completeOlderUpdate } = await import("../work/disk/update/older-updaters/complete");
+  const { completeOlderUpdate } = await import("../work/disk/update/migrations/complete");
   await completeOlderUpdate(course, (line) => context.error.line(line));
 }
 const exitCode = await runCommandLine(process.argv.slice(2), context);

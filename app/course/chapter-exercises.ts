@@ -29,6 +29,6 @@ const without = (ids: readonly string[], leftOut: ReadonlySet<string>): readonly
 export const totalledAmong = (root: string, ids: readonly string[]): readonly string[] =>
   ids.length === 1 ? ids : without(ids, deeperExercisesOf(root, posix.dirname(ids[0]!)));
 
-/** What the number meant up to 0.13.0, and still means in a course.json without `version`: no optional exercises. */
-export const formerlyGradedAmong = (root: string, ids: readonly string[]): readonly string[] =>
+/** The exercises that are not optional, or all if there are no others. */
+export const nonOptionalAmong = (root: string, ids: readonly string[]): readonly string[] =>
   without(ids, optionalAmong(root, ids));

@@ -17,7 +17,7 @@ export interface SiteManifest {
   readonly page: readonly string[];
   /** The chapters' pictures and the teacher's own files, which the next build removes if they are no longer published. */
   readonly copied?: readonly string[];
-  /** Whether the site withholds no solution, which the next build keeps. Missing up to 0.13.0. */
+  /** Whether the site withholds no solution, which the next build keeps. */
   readonly hasAllSolutions?: boolean;
 }
 

@@ -11,7 +11,7 @@ export interface ChapterDigests {
   readonly file: string;
   /** By cell id, the digest of the cell's kind and source. A code cell adds a slash and the digest of its outputs. */
   readonly cells: { readonly [id: string]: string };
-  /** The cells' texts by id, for a merge by lines. Bases of format version 6 and earlier have none. */
+  /** The cells' texts by id, for a merge by lines. Without them, the records of the releases are searched. */
   readonly sources?: { readonly [id: string]: string };
 }
 

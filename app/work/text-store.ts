@@ -6,6 +6,9 @@ import type { Store, StoredFile } from "./store";
 export type TextFile = Pick<StoredFile, "text" | "at">;
 
 export abstract class TextStore implements Store {
+  /** Files that a migration has made in memory. They are read and listed like the stored ones, which come first. */
+  migratedFiles: ReadonlyMap<string, TextFile> = new Map();
+
   /** Resolves when the last operation queued by `withLock` has ended. */
   private queueTail: Promise<unknown> = Promise.resolve();
 
@@ -17,7 +20,7 @@ export abstract class TextStore implements Store {
   abstract remove(path: string): Promise<void>;
 
   async read(path: string): Promise<StoredFile | null> {
-    const file = await this.get(path);
+    const file = (await this.get(path)) ?? this.migratedFiles.get(path);
     return file === undefined ? null : { text: file.text, at: file.at, version: this.versionOf(file.text) };
   }
 
@@ -33,7 +36,8 @@ export abstract class TextStore implements Store {
   }
 
   async list(folder: string): Promise<readonly string[]> {
-    return (await this.paths()).filter((path) => path.startsWith(folder === "" ? "" : `${folder}/`)).toSorted();
+    const paths = new Set([...(await this.paths()), ...this.migratedFiles.keys()]);
+    return [...paths].filter((path) => path.startsWith(folder === "" ? "" : `${folder}/`)).toSorted();
   }
 
   async namesIn(folder: string): Promise<readonly string[]> {

@@ -3,6 +3,7 @@
  * site's page writes and reads it, and `distlab import` reads it.
  */
 import { isJsonFields } from "./json-fields";
+import { backupsIn, keptAnswersPath } from "./migrations/kept-answers";
 
 export interface WorkFile {
   /** The format's version. Later releases must still read it. */
@@ -39,5 +40,6 @@ export function parseWorkFile(text: string): WorkFile {
     if (!isSafePath(path) || !isValidFile)
       throw new Error(`this file of saved work is damaged at ${JSON.stringify(path)}`);
   }
-  return { distlabWork: 1, files: files as WorkFile["files"] };
+  const { [keptAnswersPath]: keptAnswers, ...others } = files as WorkFile["files"];
+  return { distlabWork: 1, files: { ...Object.fromEntries(backupsIn(keptAnswers?.text)), ...others } };
 }

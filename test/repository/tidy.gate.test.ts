@@ -5,6 +5,7 @@ import { commands } from "../../app/cli/commands";
 import { asynchrony, bannedCalls, idleExceptions } from "./tidy/banned";
 import { exerciseParts, unnamedExercises } from "./tidy/exercises";
 import { appLayers, learnerLayers, libraryLayers, upwardPermissions } from "./tidy/layers";
+import { oldForms } from "./tidy/old-forms";
 import { machinePaths, registryHosts } from "./tidy/repository";
 import { describeProblem, isScript, ownFiles, readFile, stagedFiles } from "./tidy/source";
 import type { Problem, TextFile } from "./tidy/source";
@@ -104,6 +105,13 @@ test("the source does not pack several declarations into one", () => {
   const sample = "const [a, b] = [1, 2];\nconst [c, d] = pair;\nconst [e] = [...set];\nlet [f, g] = [1, 2] as const;";
   expect(packedDeclarations({ path: "a.ts", text: sample }).map(({ line }) => line)).toEqual([1, 4]);
   expect(told(below("app", "lib").flatMap(packedDeclarations))).toEqual([]);
+});
+
+test("only a migration names a release or an old form of data", () => {
+  const text = '// Up to 0.12.0.\nlisten("0.0.0.0");\nconst legacyKey = 1;\nentry.stageHints;\nconst loss = 0.1;';
+  expect(oldForms({ path: "app/work/a.ts", text }).map(({ line }) => line)).toEqual([1, 3, 4]);
+  expect(oldForms({ path: "app/work/migrations/a.ts", text })).toEqual([]);
+  expect(told(below("app", "lib").flatMap(oldForms))).toEqual([]);
 });
 
 test("the linter is silenced only with a reason", () => {

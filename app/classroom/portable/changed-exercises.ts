@@ -15,6 +15,7 @@ import { parseChapter } from "../../work/disk/chapter-file";
 import { listFilesBelow } from "../../work/disk/files";
 import { makeJudge } from "../bundle-judge";
 import { checksPaths } from "./references";
+import { hasOtherLayoutThan } from "../migrations/handout-layout";
 
 function textAt(root: string, path: string): string | null {
   const isFile = statSync(join(root, path), { throwIfNoEntry: false })?.isFile() === true;
@@ -71,8 +72,7 @@ export interface ExerciseChanges {
 }
 
 export async function changedExercises(root: string, handout: string): Promise<ExerciseChanges> {
-  // The checks and the judges are compared file by file, which says nothing once the library's folders have moved.
-  const hasOtherLayout = existsSync(join(handout, "lib/grade")) && !existsSync(join(root, "lib/grade"));
+  const hasOtherLayout = hasOtherLayoutThan(root, handout);
   const handedOut = exerciseIds(handout);
   if (handedOut.length === 0) return { changes: [] };
   const comparisons = new Map<string, boolean>();
@@ -122,6 +122,6 @@ export async function changedExercises(root: string, handout: string): Promise<E
   }
   if (!hasOtherLayout) return { changes: lines };
   const doubt =
-    "The earlier handout is from version 0.12.0 or before, whose files have moved, so only tasks and points were compared. A check may have changed too.";
+    "The earlier handout has its library in other folders, so only tasks and points were compared. A check may have changed too.";
   return { changes: lines, doubt };
 }

@@ -2,7 +2,7 @@
 
 export type Cell = string | number;
 
-/** Without a byte order mark, Excel reads UTF-8 as a legacy encoding. */
+/** Without a byte order mark, Excel reads UTF-8 in the system's code page. */
 export const byteOrderMark = "\uFEFF";
 
 /** The delimiters of a CSV file. */

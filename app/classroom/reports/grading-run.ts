@@ -20,7 +20,7 @@ export async function gradingRunOf(root: string, command: readonly string[]): Pr
   return { version: String(manifest?.["version"] ?? "unknown"), ...(commit !== null && { commit }), command };
 }
 
-/** The arguments with which the reports in `out` were written. Empty for those of 0.12.0. */
+/** The arguments with which the reports in `out` were written. Empty if the reports do not say. */
 export async function readLastCommand(out: string): Promise<readonly string[]> {
   const results = parseJsonFields(await readFile(join(out, "results.json"), "utf8").catch(() => ""));
   const command: unknown = (results?.["gradedWith"] as Partial<GradingRun> | undefined)?.command;

@@ -87,7 +87,7 @@ export class MarkedWork {
   readonly #givenFor = new Map<string, Work>();
 
   /**
-   * @param record undefined in a new folder, and in one of release 0.12.0
+   * @param record undefined if the folder has none
    * @param knownMarks the work that entries were given for, by `keyOf`
    */
   private constructor(

@@ -60,7 +60,7 @@ function startingFile({ title, firstDue }: Flags, schemaFolder: string): PlanFil
   };
 }
 
-/** Rewrites course.json if it names a chapter where exercises are expected, or is of 0.13.0. Its meaning stays. */
+/** Rewrites course.json if it names a chapter where exercises are expected, or has no `version`. Its meaning stays. */
 async function writeChaptersOut(path: string, { chapterExercises }: CoursePlan, { root, out }: Context): Promise<void> {
   const { parsePlanFile } = await import("../../course/plan/parse-plan-file");
   const { withChaptersWrittenOut } = await import("../../course/plan/resolve-plan");

@@ -5,7 +5,7 @@ import { InvalidArgumentError, Option } from "commander";
 import { grading } from "distlab";
 import { answerOrStubPath, answerPath } from "../../work/disk/answers";
 import { readIfPresent } from "../../work/disk/files";
-import { formerlyGradedAmong, totalledAmong } from "../../course/chapter-exercises";
+import { nonOptionalAmong, totalledAmong } from "../../course/chapter-exercises";
 import { readChapterHeader } from "../../course/chapter-headers";
 import type { ChapterExercises } from "../../course/plan/plan";
 import { CourseReader } from "../../course/read-contents";
@@ -122,8 +122,7 @@ function matchesExercise(arg: string, id: string): boolean {
 function findMatchingIds(root: string, arg: string, allIds: readonly string[]): readonly string[] {
   const named = allIds.filter((id) => matchesExercise(arg, id));
   // A teacher's own exercise keeps its name when a later release adds an optional one of that name.
-  const matches =
-    named.length > 1 && named.every((id) => basename(id) === arg) ? formerlyGradedAmong(root, named) : named;
+  const matches = named.length > 1 && named.every((id) => basename(id) === arg) ? nonOptionalAmong(root, named) : named;
   if (matches.length > 0) return matches;
   const suggestion =
     nearest(arg, allIds) ??

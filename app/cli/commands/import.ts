@@ -94,10 +94,7 @@ function printSummary(
   if (leftBehind.length > 0)
     out.line(`Not imported, and different from this course. Copy what you need from ${folder}:`);
   for (const line of leftBehind) out.line(`  ${line}`);
-  if (omitsEvening)
-    out.line(
-      'Left out: the progress on "One evening". A file from release 0.12.0 or earlier has it only for a browser.',
-    );
+  if (omitsEvening) out.line('Left out: the progress on "One evening". This file has it only for a browser.');
   else if (lines.length + conflicts.length + records.length + leftBehind.length === 0)
     out.line("Nothing to bring over: nothing was written there.");
 }

@@ -6,13 +6,8 @@ import { glob } from "node:fs/promises";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { messageOf } from "../../../lib/base/text/error-message";
-import {
-  assignmentFile,
-  currentWeekOf,
-  readAssignment,
-  type Assignment,
-  type MarkingOptions,
-} from "../../classroom/assignment";
+import { assignmentFile, currentWeekOf, type Assignment, type MarkingOptions } from "../../classroom/assignment";
+import { readAssignment } from "../../classroom/migrations/assignment";
 import { readLastResults } from "../../classroom/reports/changed-scores";
 import type { Person } from "../../classroom/roster/people";
 import { otherWeeksOf } from "../../classroom/roster/earlier-corrections";

@@ -27,7 +27,7 @@ export interface InputSources extends ClassLists {
   readonly folder: string;
   readonly timeZone: string;
   readonly deadline: number | undefined;
-  /** The values of `--extension`, in this command and in the reports of 0.13.0. */
+  /** The values of `--extension`, in this command and in the one that wrote the last reports. */
   readonly extensions: readonly string[];
   readonly formerExtensions: readonly string[];
 }

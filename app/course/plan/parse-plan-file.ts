@@ -22,7 +22,7 @@ export interface WeekEntry {
 /** course.json as it is written. course.schema.json describes each field. */
 export interface PlanFile {
   readonly $schema?: string;
-  /** Omitted up to 0.13.0, in which a chapter in `handIn` and `release` stood for other exercises. */
+  /** Decides what a chapter in `handIn` and `release` stands for (`chapterMeaningIn`). */
   readonly version?: 2;
   readonly title: string;
   readonly timeZone?: string | undefined;

@@ -3,9 +3,9 @@ import { existsSync, readdirSync } from "node:fs";
 import { join, posix } from "node:path";
 import { grading } from "distlab";
 import { nearest } from "../../../lib/base/options/nearest";
-import { formerlyGradedAmong, totalledAmong } from "../chapter-exercises";
 import { readChapterHeader } from "../chapter-headers";
 import { stateFolder } from "../folders";
+import { chapterMeaningIn } from "../migrations/plan-file";
 import { hasPage, isNumberedChapter } from "../notebook-ids";
 import { readDeadline, readTimeZone } from "../times/times";
 import { orderShownBy, TimeError } from "../times/written-time";
@@ -31,12 +31,12 @@ export const notebookIdsOf = (root: string): readonly string[] =>
     .flatMap((name) => /^(.+)\.ipynb$/.exec(name)?.[1] ?? [])
     .filter(hasPage);
 
-const contentsOf = ({ version }: PlanFile, root: string, recorded: ChapterExercises = {}): Contents => ({
+const contentsOf = (file: PlanFile, root: string, recorded: ChapterExercises = {}): Contents => ({
   root,
   notebooks: notebookIdsOf(root),
   exercises: grading.exerciseIds(root),
   isHandout: existsSync(join(root, "handout.json")),
-  standingForChapter: version === undefined ? formerlyGradedAmong : totalledAmong,
+  standingForChapter: chapterMeaningIn(file),
   chapterExercises: { ...recorded },
 });
 

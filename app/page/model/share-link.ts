@@ -77,7 +77,7 @@ export interface LinkPayload {
   /** The title, for a notebook that is not part of the course. */
   readonly title?: string | undefined;
   readonly run?: SharedRun | undefined;
-  /** Identifies the course's code that the cells refer to. Missing in links from releases before 0.2.0. */
+  /** Identifies the course's code that the cells refer to. A link need not say. */
   readonly codeVersion?: string | undefined;
 }
 

@@ -8,9 +8,7 @@ import { changedCellsSince } from "../chapter-digests";
 import { digest, listFilesBelow, backUpContent, listBriefly, makeFolder, readIfPresent } from "./files";
 import { replaceFile, type Replacement } from "./safe-overwrite";
 import { mergeRecords, type MergedRecords } from "../merge-records";
-import { parseJsonFields, isJsonFields } from "../json-fields";
-import { progressPath } from "../record-paths";
-import { localStatePath } from "../work-file";
+import { hasTourOnlyForBrowser } from "../migrations/browser-tour";
 import { findWork, isStub, readLearnerFile } from "./find-work";
 import { findLeftBehind } from "./files-not-imported";
 import type { LearnerFile, LearnerChapter } from "./find-work";
@@ -62,11 +60,7 @@ export async function importLearnerWork(from: string, folders: CourseFolders): P
   const backups = await listFilesBelow(from, ".distlab/kept");
   for (const path of backups)
     await replaceFile(folders.learner, path, { content: await readFile(join(from, path)), isUnedited: () => false });
-  // A file from 0.12.0 or earlier has the tour only among the browser's own state.
-  const fieldsOf = async (path: string) => parseJsonFields((await otherStore.read(path))?.text);
-  const omitsEvening =
-    isJsonFields((await fieldsOf(localStatePath))?.["evening"]) &&
-    (await fieldsOf(progressPath))?.["tour"] === undefined;
+  const omitsEvening = await hasTourOnlyForBrowser(otherStore);
   const others = await findLeftBehind(from, folders, new Set([...examined, ...drafts, ...backups]));
   const leftBehind = await listBriefly(folders.learner, others, ".distlab/not-imported.txt");
   return { ...report, recordCounts, unreadable: damagedPaths, omitsEvening, leftBehind };

@@ -9,7 +9,7 @@ import { compareWithSource, reportDifferences, type Difference } from "./update/
 import { fetchHandout, teachersFolder, updateHandout } from "./update/handout";
 import { UpdateError } from "./update/error";
 import { readJournal, removeJournal, updateFolder, writeJournal, type Journal } from "./update/journal";
-import { repairOlderUpdate } from "./update/older-updaters/journal";
+import { repairOlderUpdate } from "./update/migrations/journal";
 import type { Source } from "./update/source";
 
 type ComparedUpdate = UpdateResult & { readonly differences: readonly Difference[] };
@@ -64,7 +64,7 @@ function unfinished(error: unknown): UpdateError {
 async function finishInterrupted(course: string, say: Say): Promise<void> {
   const journal = await readJournal(course);
   if (journal === null || journal === "running") return;
-  // Only the journal of an earlier release has `moved`: see update/older-updaters/journal.ts.
+  // Only the journal of an earlier release has `moved`: see update/migrations/journal.ts.
   if ("moved" in journal) {
     const asideFolder = join(course, updateFolder, "files");
     await repairOlderUpdate(course, asideFolder, journal, say).catch((error: Error) => {

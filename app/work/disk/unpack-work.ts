@@ -3,8 +3,6 @@
 import { mkdir, mkdtempDisposable, readFile, utimes, writeFile, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { DiskStore } from "./disk-store";
-import { migrateLegacyBackups } from "../legacy-backups";
 import { parseWorkFile } from "../work-file";
 import { checkSize } from "../../course/size-limits";
 
@@ -25,6 +23,5 @@ export async function unpackWork(path: string, callback: (folder: string) => Pro
     await utimes(targetPath, new Date(at), new Date(at));
   }
   await mkdir(join(folder, "exercises"), { recursive: true });
-  await migrateLegacyBackups(new DiskStore({ course: folder, learner: folder }));
   await callback(folder);
 }

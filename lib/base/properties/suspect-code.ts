@@ -18,7 +18,7 @@ export interface Weakening {
   readonly inner: AnyProtocol;
   /** The names of the disabled guards. */
   readonly names: ReadonlySet<string>;
-  /** The guards that handlers have reached since the run began, under their current and legacy names. */
+  /** The guards that handlers have reached since the run began, each under all its names. */
   readonly reached: Set<string>;
 }
 

@@ -68,7 +68,7 @@ export interface ProblemKind<Given extends Data = Data> {
   /**
    * Draws a problem's data, or undefined to be asked again. It is called hundreds of times for one problem.
    * @param wantsNone whether the caller looks for a problem in which no choice holds
-   * @param isOriginal whether it draws for `original-rounds.ts`
+   * @param isOriginal whether it draws for `originalRoundOf`
    */
   generate(random: Random, wantsNone?: boolean, isOriginal?: boolean): Given | undefined;
   /** How many things there are to work through, if the number of choices does not tell. A round begins with few. */

@@ -15,7 +15,7 @@ import { incidentDrawing } from "./incidents/cell";
 import { complaintOf } from "./incidents/incident-kinds";
 import { imageHtml } from "./incidents/evidence";
 import { noneOfThese } from "./none-of-these";
-import { originalRoundOf } from "./original-rounds";
+import { originalRoundOf } from "./migrations/original-rounds";
 import { answerText, kindOf, mark, roundOf } from "./problem";
 import type { Problem } from "./problem";
 
@@ -24,7 +24,7 @@ type Answers = readonly (readonly (string | number)[])[];
 const practiseOptions = {
   /** Your answers so far, as a list of choices for each problem: `[["A", "D"], ["B"]]`. */
   answers: option.any<Answers>().or([]),
-  /** Like `answers`, for the problems that release 0.2.0 asked. */
+  /** Like `answers`, for the problems of `originalRoundOf`. */
   mine: option.any<Answers>().or([]),
   /** Each round has other problems. Default 1. */
   round: option.any<number>().or(1),

@@ -14,6 +14,7 @@ import { inOrderDeliveries, isPlayable, moveLabel, nextStep, extendRun } from ".
 import { changeText, choicesOfLinks, choicesOfMessage, choicesOfNode, cutOf, othersThan } from "./choices";
 import type { Continuation, GuardRemoval, HandMove, Intervention, RunChange } from "./intervention";
 import type { Possibilities } from "./messages";
+import { withNearestCut } from "./migrations/nearest-cut";
 import { momentAt, timeAfter } from "./moment";
 import type { Moment } from "./moment";
 import { planWithChange, isMirror, lengthened, simulateWithFaults } from "./simulation";
@@ -119,17 +120,6 @@ export function applyRunChange(before: Changed, change: RunChange, continuesMs?:
       ...moves.map((_, index) => moveLabel(changedRun, change.at + index)),
     ],
   };
-}
-
-/**
- * Points a `heal` to the active cut whose id is nearest to `change.cut`. A cut's id is its index in the run's faults,
- * and a crash removes faults from that list, so a link of release 0.3.0 or earlier may have another id for the cut.
- */
-function withNearestCut(change: Intervention, { cuts }: Possibilities): Intervention {
-  if (change.kind !== "heal") return change;
-  const distance = (id: number): number => Math.abs(id - change.cut);
-  const [cut = change.cut] = cuts.flatMap(({ ids }) => ids).toSorted((a, b) => distance(a) - distance(b));
-  return { kind: "heal", cut };
 }
 
 /**

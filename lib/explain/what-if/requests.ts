@@ -41,7 +41,7 @@ import { differencesByHand } from "./played-on";
 import { OptionError } from "../../base/options/errors";
 import { failureOf } from "./rescue";
 import { failureNarrator } from "../narrators/failure/choose-narrator";
-import { earlierRunOf } from "./earlier-runs";
+import { earlierRunOf } from "./migrations/earlier-runs";
 
 /**
  * The run that a request is about: one that a cell shows, or a changed version of it. It comes with its player's

@@ -1,6 +1,7 @@
 /** What a cell's output stores of a service's run. The page computes the sentences and the drawing from it. */
 import { serviceLimits } from "../limits";
 import type { ServiceResult } from "../result";
+import { withCurrentNames } from "./migrations/option-names";
 import type { Sample, SampledRun } from "./request-sample";
 
 export const serviceMimeType = "application/vnd.distlab.service+json";
@@ -35,23 +36,6 @@ export const packModel = (model: ServiceModel): { readonly version: 1; readonly 
   version: 1,
   model: JSON.stringify(model),
 });
-
-/** The options of parts, by the names that they have in the stored outputs of release 0.4.0. */
-const currentNames = new Map([
-  ["places", "maxInFlight"],
-  ["dropsLate", "dropExpired"],
-  ["copiesToConfirm", "writeQuorum"],
-]);
-
-function withCurrentNames(result: ServiceResult): ServiceResult {
-  const renamed = (part: string, options: unknown): unknown => {
-    if (typeof options !== "object" || options === null) return options;
-    const nameOf = (name: string): string =>
-      part === "queue" && name === "places" ? "maxLength" : (currentNames.get(name) ?? name);
-    return Object.fromEntries(Object.entries(options).map(([name, value]) => [nameOf(name), value]));
-  };
-  return { ...result, parts: JSON.parse(JSON.stringify(result.parts), renamed) };
-}
 
 /** @throws if the output is of another version, or larger than any run */
 export function unpackModel(output: unknown): ServiceModel {

@@ -4,7 +4,8 @@
  */
 import { explore } from "./explore";
 import type { Exploration } from "./exploration";
-import { allLibraryGuardNames, namesGuard } from "./guards";
+import { allLibraryGuardNames } from "./guards";
+import { namesGuard } from "./migrations/guard-names";
 import { caveatLinesOf, describeCoverage, Printed, undecidedLinesOf } from "./exploration";
 import { counted } from "./limits";
 import type { ProtocolOrProtocols } from "../../base/data/node-states";

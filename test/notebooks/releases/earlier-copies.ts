@@ -12,7 +12,7 @@ import { exerciseOf } from "../../../app/notebook/exercise";
 import { courseMetadataOf } from "../../../app/notebook/json";
 import type { Cell } from "../../../app/notebook/notebook";
 import { takeNotebookNotice } from "../../../app/notebook/notice";
-import { withCurrentOptionNames } from "../../../app/page/model/former-option-names";
+import { withCurrentOptionNames } from "../../../app/page/model/migrations/option-names";
 import { ChapterCopies } from "../../../app/work/disk/chapter-copies";
 import { chapterDigestsOf, parseChapter } from "../../../app/work/disk/chapter-file";
 import { serialiseNotebook } from "../../../app/work/merge-chapter";

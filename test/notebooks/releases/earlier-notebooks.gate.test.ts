@@ -1,6 +1,6 @@
 /** The notebooks of all releases have the right types with today's library, and one of them runs. */
 import { expect, test } from "vitest";
-import { withCurrentOptionNames } from "../../../app/page/model/former-option-names";
+import { withCurrentOptionNames } from "../../../app/page/model/migrations/option-names";
 import { keptPrograms } from "../../formats/programs/read";
 import { moduleOf, typeErrorsIn } from "../type-check";
 import { testEarlierNotebook } from "./earlier-notebooks";

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { grading } from "distlab";
 import { resolveGradedIds } from "../../../app/cli/commands/exercise-arguments";
 import type { Context } from "../../../app/cli/context";
-import { formerlyGradedAmong } from "../../../app/course/chapter-exercises";
+import { nonOptionalAmong } from "../../../app/course/chapter-exercises";
 import { chapterPointsOf } from "../../../app/course/completion";
 import { courseRoot } from "../../../app/course/paths";
 import { handInOf } from "../../../app/course/plan/follow-plan";
@@ -42,7 +42,7 @@ test("a course.json of 0.13.0 gets the exercises that it got then: mark a new on
   const chapters = [...Map.groupBy(grading.exerciseIds(root), (id) => id.slice(0, 2))].filter(
     ([number]) => number <= "28",
   );
-  expect(chapters.map(([, ids]) => formerlyGradedAmong(root, ids).length)).toEqual([
+  expect(chapters.map(([, ids]) => nonOptionalAmong(root, ids).length)).toEqual([
     3, 3, 4, 5, 4, 4, 6, 5, 4, 5, 4, 4, 5, 4, 5, 3, 4, 4, 3, 3, 3, 3, 3, 1, 4, 1, 1, 4,
   ]);
 });

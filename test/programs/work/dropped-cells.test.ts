@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { parseChapter } from "../../../app/work/disk/chapter-file";
-import { restoreDroppedCells } from "../../../app/work/disk/update/older-updaters/dropped-cells";
+import { restoreDroppedCells } from "../../../app/work/disk/update/migrations/dropped-cells";
 
 type Sources = Record<string, string>;
 

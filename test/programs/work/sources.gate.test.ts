@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
 import { Checkout } from "../../../app/course/git";
-import { describeOlderMerges } from "../../../app/work/disk/update/older-updaters/broken-merges";
+import { describeOlderMerges } from "../../../app/work/disk/update/migrations/broken-merges";
 import { commandLine } from "../cli/fakes";
 import { disableGitMaintenance } from "./git-maintenance";
 import { git, write } from "./term/teacher";

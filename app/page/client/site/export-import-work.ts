@@ -2,7 +2,6 @@
 import { isUntouched } from "../../../course/unedited-stubs";
 import { parseJsonFields, type JsonFields } from "../../../work/json-fields";
 import { backUpText, originalPathOf, backupPathOf } from "../../../work/backups";
-import { migrateLegacyBackups } from "../../../work/legacy-backups";
 import { mergeRecords } from "../../../work/merge-records";
 import { ProgressRecords } from "../../../work/progress-records";
 import { attemptsPath, predictionsPath, donePath, progressPath } from "../../../work/record-paths";
@@ -111,7 +110,6 @@ interface OutdatedFile {
  */
 export async function importWorkText(text: string): Promise<WorkImportResult> {
   const source = new MemoryStore(parseWorkFile(text).files);
-  await migrateLegacyBackups(source);
   void requestPersistentStorage().catch(() => undefined);
   const store = await readersStore();
   // An import adds nothing that exists only here, so it must not turn `hasUnexportedWork` true.

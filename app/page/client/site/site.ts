@@ -14,7 +14,7 @@ import {
 import { startIsolatedWorker } from "../sandboxed-worker";
 import type { KernelFiles } from "../worker";
 import { parseJsonFields, type JsonFields } from "../../../work/json-fields";
-import { migrateLegacyBackups } from "../../../work/legacy-backups";
+import { backupsIn, keptAnswersPath } from "../../../work/migrations/kept-answers";
 import type { TextStore } from "../../../work/text-store";
 import { isConnected, shouldRenewPage } from "../connectivity";
 import { isPersistentStore, openStore } from "./browser-store";
@@ -164,8 +164,7 @@ export async function siteRecords(chapter: string): Promise<ReleaseRecords> {
 /** Opens the browser storage that holds the reader's files. */
 export const readersStore = once(async (): Promise<TextStore> => {
   const store = await openStore((await siteFileList()).id);
-  // If the migration fails for lack of space, the next visit tries again.
-  await store.withLock(() => migrateLegacyBackups(store)).catch(() => undefined);
+  store.migratedFiles = backupsIn((await store.read(keptAnswersPath).catch(() => null))?.text);
   return store;
 });
 

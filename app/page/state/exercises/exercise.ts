@@ -9,15 +9,12 @@ import { NotFoundError } from "../../../work/store";
 import { RequestError } from "../../client/request-error";
 import { readDraft, type Draft } from "../../model/answer-draft";
 import { reasonOf } from "../../model/error-lines";
-import { namespacedKey } from "../storage/namespaced-key";
+import { adoptSharedDraft } from "../migrations/shared-draft";
 import { tellOtherTabs } from "../saving/other-tabs";
 import { SyncedFile, type SaveState } from "../saving/synced-file";
 
 /** Exercise files from the hydration data, by id. Each is used once. */
 export const preloadedExerciseFiles = new Map<string, course.ExerciseFile>();
-
-/** The legacy draft key, which all tabs shared. */
-const legacyDraftKey = (id: string): string => namespacedKey(`exercise:${id}`);
 
 export class OpenExercise {
   /** Whether the text is saved. The kind "newer" is a conflict with a change made elsewhere. */
@@ -86,8 +83,7 @@ export class OpenExercise {
   }
 
   async #restoreDrafts(): Promise<void> {
-    const legacyDraft = readDraft(localStorage.getItem(legacyDraftKey(this.id)));
-    if (legacyDraft === null || (await this.#adoptDraft(legacyDraft))) localStorage.removeItem(legacyDraftKey(this.id));
+    await adoptSharedDraft(this.id, (draft) => this.#adoptDraft(draft));
     await this.#adoptOrphanedDrafts();
   }
 

@@ -18,16 +18,10 @@ import { codeCellsOf, controlValuesOf } from "../../model/cell-code";
 import type { Cell, Notebook, Output } from "../../../notebook/notebook";
 import type { ChapterDocument } from "../chapter/document";
 import type { StoredValue } from "../storage/stored-value";
+import { runsIn } from "../migrations/kernel-record";
+import { takeOriginsFromStorage } from "../migrations/origins";
 import { storedKernelRecordOf } from "./kernel-records";
-import {
-  hasResult,
-  haveSameResult,
-  resultKeyOf,
-  storedOriginOf,
-  takeLegacyOrigins,
-  withOrigins,
-  type Origin,
-} from "./origins";
+import { hasResult, haveSameResult, resultKeyOf, storedOriginOf, withOrigins, type Origin } from "./origins";
 import { delay } from "../../pending-work";
 
 type Analysis = typeof import("../../../notebook/dependencies/analysis");
@@ -95,8 +89,7 @@ export class Freshness {
   get #kernelRecord(): KernelRecord {
     const { id: kernel } = this.kernel;
     const matchingRecord = [this.#storedRecord?.value, this.#ownRecord].find((record) => record?.kernel === kernel);
-    // Legacy records hold a single run or null instead of a list.
-    return { kernel, values: matchingRecord?.values ?? new Map(), running: [matchingRecord?.running ?? []].flat() };
+    return { kernel, values: matchingRecord?.values ?? new Map(), running: runsIn(matchingRecord?.running) };
   }
 
   #storeKernelRecord(values: MutableKernelValues, running: readonly CellCode[]): void {
@@ -118,7 +111,7 @@ export class Freshness {
         if (kind === "dead" || kind === "restarting") this.#storeKernelRecord(new Map(), []);
       }),
     );
-    this.document.change((notebook) => withOrigins(notebook, takeLegacyOrigins(this.path, notebook)));
+    this.document.change((notebook) => withOrigins(notebook, takeOriginsFromStorage(this.path, notebook)));
     this.#cancelUpdate ??= delay("marks", debounceMs, () => this.#updateIfChangedByReader());
   }
 

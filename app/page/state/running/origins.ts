@@ -7,10 +7,7 @@ import type { RunFingerprints } from "../../../notebook/dependencies/analysis";
 import { fingerprintOf } from "../../../notebook/fingerprint";
 import { isObject } from "../../../notebook/json";
 import { originField, type Cell, type Notebook, type Output } from "../../../notebook/notebook";
-import { controlValuesOf } from "../../model/cell-code";
 import { controlsIn } from "../../model/control";
-import { namespacedKey } from "../storage/namespaced-key";
-import { StoredValue } from "../storage/stored-value";
 
 export interface Origin extends RunFingerprints {
   /** The `resultKeyOf` the result that this describes. Jupyter replaces a result, and leaves the metadata. */
@@ -26,7 +23,7 @@ function plainTextOf(output: Output): string {
 }
 
 /** The text of a cell's outputs, without its controls, which the reader moves after the run. */
-const resultTextOf = ({ outputs }: Cell): string =>
+export const resultTextOf = ({ outputs }: Cell): string =>
   outputs.map((output) => (controlsIn([output]).length > 0 ? "" : plainTextOf(output))).join("");
 
 /** Leaves out the execution count, which a tab that has only listened to a run does not know. */
@@ -62,21 +59,4 @@ export function withOrigins(notebook: Notebook, origins: ReadonlyMap<string, Run
       : { ...cell, metadata: { ...cell.metadata, [originField]: { ...origin } } };
   });
   return cells.every((cell, index) => cell === notebook.cells[index]) ? notebook : { ...notebook, cells };
-}
-
-/** The localStorage key under which releases up to 0.13.0 kept a notebook's origins. */
-export const legacyOriginsKeyOf = (path: string): string => namespacedKey(`seen:${path}`);
-
-/** Removes a notebook's origins from localStorage, and returns those of its present results, by cell id. */
-export function takeLegacyOrigins(path: string, { cells }: Notebook): ReadonlyMap<string, Origin> {
-  const { seen } = new StoredValue<{ seen: unknown }>(legacyOriginsKeyOf(path)).value ?? {};
-  for (const key of [legacyOriginsKeyOf(path), namespacedKey(`texts:${path}`)]) localStorage.removeItem(key);
-  if (!(seen instanceof Map)) return new Map();
-  return new Map(
-    cells.flatMap((cell) => {
-      const key = `${cell.id}\n${fingerprintOf(`${controlValuesOf(cell.outputs)}\n${resultTextOf(cell)}`)}`;
-      const record = (seen.get(key) ?? seen.get(cell.id)) as RunFingerprints | undefined;
-      return record === undefined ? [] : [[cell.id, { ...record, result: resultKeyOf(cell) }]];
-    }),
-  );
 }

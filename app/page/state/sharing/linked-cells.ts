@@ -9,7 +9,7 @@ import { courseText, releaseRecords } from "../../client/course";
 import type { ChapterKernel } from "../../client/kernel";
 import { openSandboxedKernel } from "../../client/open-kernel";
 import { changedControls, withControlValue, type Control } from "../../model/control";
-import { withCurrentOptionNames } from "../../model/former-option-names";
+import { withCurrentOptionNames } from "../../model/migrations/option-names";
 import { runNamesIn } from "../../../notebook/display";
 import type { DecodedLink, LinkPayload, SharedRun } from "../../model/share-link";
 import { resolveSharedLink } from "../../model/resolve-link";

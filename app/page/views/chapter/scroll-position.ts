@@ -147,8 +147,8 @@ export function goToSection(slug: string): boolean {
 const successorOf = async (chapter: OpenChapter, anchor: string): Promise<string | null> =>
   (await import("../../model/earlier-versions")).cellAtAnchor(chapter.id, anchor, chapter.document.notebook.peek());
 
-/** Jumps to where an address of an earlier release leads today. */
-async function goToLegacyAnchor(chapter: OpenChapter, { section, cell }: Route): Promise<void> {
+/** Jumps to the successor of a cell or section that an address names. */
+async function goToSuccessor(chapter: OpenChapter, { section, cell }: Route): Promise<void> {
   const id = await successorOf(chapter, section === null ? `cell-${cell}` : `section-${section}`);
   if (id !== null) goToCell(chapter, id, null);
 }
@@ -190,7 +190,7 @@ export function useScrollToRoute(chapter: OpenChapter, isChapterLoaded: boolean)
       if (chapter.document.cell(position.cell) === undefined) void resumeAtSuccessor(chapter, position.cell);
     } else if (section !== null || cell !== null) {
       if (section === null ? goToCell(chapter, cell!, text) : goToSection(section)) return;
-      void goToLegacyAnchor(chapter, currentRoute);
+      void goToSuccessor(chapter, currentRoute);
     }
     if (!hasScrolled) scrollTo(0, 0);
   }, [chapter, isChapterLoaded, currentRoute]);

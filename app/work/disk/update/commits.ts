@@ -18,7 +18,7 @@ export async function treeWith(git: Checkout, base: string, entries: readonly Tr
 
 /** Makes the commit that has the first parent's files with these changes. */
 export async function commitEntries(git: Checkout, entries: readonly TreeEntry[], parents: string[]): Promise<string> {
-  // A partner who still runs release 0.4.0 finds the merge commits by this text.
+  // Keep this text: a partner's updater may find the merge commits by it.
   const subject = `${parents.length > 1 ? "Merge" : "Take"} the newest course (distlab update)`;
   const tree = await treeWith(git, parents[0]!, entries);
   const commit = ["commit-tree", tree, ...parents.flatMap((id) => ["-p", id]), "-m", subject];

@@ -2,7 +2,7 @@
 import { rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { makeFolder, readIfPresent, writeAtomically } from "../files";
-import type { OlderJournal } from "./older-updaters/journal";
+import type { OlderJournal } from "./migrations/journal";
 import type { FetchedSource } from "./source";
 
 /** Holds the journal and an update's temporary files. */
@@ -15,7 +15,7 @@ export interface Journal {
   readonly pid: number;
   /** In a clone, the branch that is updated. */
   readonly branch?: string;
-  /** What was fetched for that branch. Journals of format version 7 and earlier lack it. */
+  /** What was fetched for that branch. Default: the branch's upstream. */
   readonly source?: FetchedSource;
   /** In another copy of a handout, the teacher's repository. */
   readonly repository?: string;

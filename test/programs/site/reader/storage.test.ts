@@ -20,6 +20,18 @@ test("changes that two tabs make at the same time are all kept", async () => {
   expect(JSON.parse(text).chapters["05-two-generals"].ran.toSorted()).toEqual(["four", "one", "three", "two"]);
 });
 
+test("backups that the first sites kept in one record are shown, and opening the site writes nothing", async () => {
+  const id = "05-two-generals/find-disagreement";
+  publish({ "notebooks/05-two-generals.exercises.json": { [id]: { stub: "stub" } } });
+  keepFiles();
+  const backups = ["second", "first"].map((content) => ({ at: "2026-01-01T00:00:00.000Z", content }));
+  const { store } = await newReader();
+  await store.write(".distlab/kept-answers.json", JSON.stringify({ [id]: backups }));
+  const reader = await newReader();
+  expect((await reader.answerBackups(id)).map(({ content }) => content).toSorted()).toEqual(["first", "second"]);
+  expect(await store.list("")).toEqual([".distlab/kept-answers.json"]);
+});
+
 /** A browser that keeps files for good when it is asked to, or not even then. */
 function storageThat(agrees: boolean) {
   let isPersisted = false;

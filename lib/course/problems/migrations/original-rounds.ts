@@ -3,9 +3,9 @@
  * not their problems, so it must get the same problems as in release 0.2.0: in the order of the mistakes, without their
  * `needs`, and never with the answer "none of these".
  */
-import type { ProblemKind } from "./kind";
-import { drawRound } from "./problem";
-import type { Problem } from "./problem";
+import type { ProblemKind } from "../kind";
+import { drawRound } from "../problem";
+import type { Problem } from "../problem";
 
 const originalKinds: readonly string[] = [
   "05-two-generals/retries",

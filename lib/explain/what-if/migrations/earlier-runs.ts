@@ -3,12 +3,12 @@
  * Release 0.7.0 had fewer and weaker properties, and shrinking up to 0.8.0 kept needless delays, so they found other
  * runs. `earlierRunOf` finds those again, for a link that does not match today's run.
  */
-import type { Untyped } from "../../base/data/data";
-import { atEndOf, stepOf } from "../../base/properties/step-and-end-properties";
-import type { Property, World } from "../../base/protocol";
-import type { Traced } from "../../base/trace/replay";
-import type { Trace } from "../../base/trace/trace";
-import { searchAgain } from "../../verify/search-again";
+import type { Untyped } from "../../../base/data/data";
+import { atEndOf, stepOf } from "../../../base/properties/step-and-end-properties";
+import type { Property, World } from "../../../base/protocol";
+import type { Traced } from "../../../base/trace/replay";
+import type { Trace } from "../../../base/trace/trace";
+import { searchAgain } from "../../../verify/search-again";
 
 const addedNames = new Set([
   "a commit needs a yes from every participant",

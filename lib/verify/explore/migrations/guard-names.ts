@@ -5,7 +5,7 @@
  */
 
 /** Maps a renamed guard's name to its previous one. A guard that was renamed twice has two entries. */
-export const formerGuardNames: ReadonlyMap<string, string> = new Map(
+const formerGuardNames: ReadonlyMap<string, string> = new Map(
   Object.entries({
     "never lowers its promise": "never promises a lower ballot",
     "never promises a lower ballot": "promises only upwards",
@@ -54,4 +54,16 @@ export const formerGuardNames: ReadonlyMap<string, string> = new Map(
 export function formerNamesOf(guard: string): readonly string[] {
   const previous = formerGuardNames.get(guard);
   return previous === undefined ? [] : [previous, ...formerNamesOf(previous)];
+}
+
+const legacyNames = new Set(formerGuardNames.values());
+
+/** The present names of the guards that have had another. */
+export const renamedGuards: readonly string[] = [...formerGuardNames.keys()].filter((name) => !legacyNames.has(name));
+
+/** Whether `names` contains the guard's current or legacy name. */
+export function namesGuard(names: { has(name: string): boolean }, guard: string): boolean {
+  if (names.has(guard)) return true;
+  const legacyName = formerGuardNames.get(guard);
+  return legacyName !== undefined && namesGuard(names, legacyName);
 }

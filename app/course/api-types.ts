@@ -261,10 +261,15 @@ export interface Standing extends Pick<Exercise, "changedSinceBest"> {
   readonly isBestEarlier: boolean;
   /** "checking" while the server runs a check; "interrupted" on a site whose page was reloaded during one. */
   readonly running: "checking" | "interrupted" | null;
-  /** The check to show, from the page or the terminal. Null before the first, and with stages after a reset. */
+  /**
+   * The check to show: the newest of the present text, or else that of the text from which it was edited. Null before
+   * the first, and with stages after a reset.
+   */
   readonly last: LastCheck | null;
-  /** Whether the answer has changed since `last` read it. */
-  readonly isChanged: boolean;
+  /** What has changed since `last`, which is then out of date: the answer's text, or the exercise's checks. */
+  readonly outdated: "text" | "checks" | null;
+  /** Which `ticks` are out of date. "earned": only the ✓s that the first runs have left from an earlier whole check. */
+  readonly outdatedTicks: "all" | "earned" | null;
   /** The failure of `last` to show first. */
   readonly failure: CheckResult | null;
   /** The ticks of a lab's or design's stages, and of the steps or complaints. A list is empty without a verdict. */
@@ -319,11 +324,20 @@ export interface CheckedVersion {
   readonly settled?: number;
 }
 
-export interface LastCheck {
+/** Identifies a text of an answer. `isSameText` compares two. */
+export interface TextIdentity {
+  /** The file's `version`, which differs between a disk and a browser. */
+  readonly version: string;
+  /** As in `CheckedVersion`, if it is known. */
+  readonly fingerprint?: string;
+}
+
+/** A check of one text of an answer. */
+export interface LastCheck extends TextIdentity {
   /** When the check began (ISO 8601). */
   readonly at: string;
-  /** The `version` of the answer that was checked. */
-  readonly version: string;
+  /** The exercise's `checksVersion` at that time, if it is known. */
+  readonly checksVersion?: string | undefined;
   /** The result without its failing runs, which another check reproduces. */
   readonly result: ExerciseResult;
 }

@@ -30,6 +30,7 @@ export interface SiteExercise {
   readonly kind: ExerciseState["kind"];
   readonly form: ExerciseState["form"];
   readonly maxScore: number;
+  readonly checksVersion: string;
   readonly hints: readonly string[];
   /** A note shown with the solution: how it may differ from other correct answers. */
   readonly difference: string;

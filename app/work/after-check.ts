@@ -4,19 +4,14 @@
  */
 import { settledIn } from "../../lib/course/grading/complaints";
 import { failuresToShow } from "../../lib/course/grading/feedback/select-report-parts";
-import { isQuick, isStaged, ladderOf, mapChecks } from "../../lib/course/grading/forms";
+import { isQuick, isStaged, mapChecks } from "../../lib/course/grading/forms";
 import type { CheckResult, ExerciseResult, StagedResult } from "../../lib/course/grading/result";
-import {
-  isStopped,
-  isUnchecked,
-  stageReached,
-  stepShownBy,
-  wasStopped,
-  stepsOf,
-} from "../../lib/course/grading/stages";
+import { isStopped, isUnchecked, stepShownBy, wasStopped, stepsOf } from "../../lib/course/grading/stages";
 import type { LastCheck } from "../course/api-types";
 import { fingerprintOf } from "../notebook/fingerprint";
 import { higherBest, latestCheckOf, type AttemptRecord } from "./attempt-record";
+import { identityOf, inOrderOfTime, keptChecks, verdictsIn } from "./checked-texts";
+import { positionAfter } from "./position-after";
 import { recordFor, standingOf, type AnswerText, type ExerciseOutline } from "./standing";
 
 const maxStoredAttempts = 50;
@@ -41,23 +36,37 @@ export function afterCheck(
   result: ExerciseResult,
   presentVersion: string | undefined,
 ): AttemptRecord {
-  const { before, text } = started;
+  const { exercise, before, text, at } = started;
+  const check = { at, ...identityOf(text), checksVersion: exercise.checksVersion, result: withoutRuns(result) };
   const { resets, versionBeforeReset, unfinished } = stored;
   const isReset = resets !== before.resets && versionBeforeReset !== null && presentVersion !== text.version;
-  if (!isReset) return withResult(stored, started, result);
-  // As if the check had ended before the reset: its verdict is hidden, and undoing the reset brings it back.
-  const record = withResult({ ...stored, versionBeforeReset: before.versionBeforeReset }, started, result);
-  return { ...record, versionBeforeReset, unfinished };
+  // After a reset, it is as if the check had ended before: its verdict is hidden, and undoing the reset brings it back.
+  const old = isReset ? { ...stored, versionBeforeReset: before.versionBeforeReset } : stored;
+  const record = { ...withResult(old, started, result, check), ...(isReset && { versionBeforeReset, unfinished }) };
+  const verdicts = [...verdictsIn(stored), ...(judgesAllChecks(result, exercise) ? [check] : [])];
+  const earlierChecks = keptChecks(record, isOvertaken(started, stored) ? inOrderOfTime(verdicts) : verdicts);
+  return { ...record, earlierChecks };
 }
 
-function withResult(stored: AttemptRecord, started: StartedCheck, result: ExerciseResult): AttemptRecord {
-  const { exercise, text, at } = started;
+/** False if the check was cut short, and with stages also if the answer did not load or `--stage` left some out. */
+const judgesAllChecks = (result: ExerciseResult, { stages = [] }: ExerciseOutline): boolean =>
+  !wasStopped(result) &&
+  !result.checks.some(isStopped) &&
+  (!isStaged(result) || (result.problems.length === 0 && result.stages.length >= stages.length));
+
+/** @param check `result` as it is stored */
+function withResult(
+  stored: AttemptRecord,
+  started: StartedCheck,
+  result: ExerciseResult,
+  check: LastCheck,
+): AttemptRecord {
+  const { exercise, text } = started;
   const { score, checks, problems, unjudged } = result;
   const points = isQuick(result) ? undefined : higherBest(stored, { best: score, bestText: text.content });
   const record = { ...stored, ...points, maxScore: exercise.maxScore };
   if (wasStopped(result) || isOvertaken(started, stored)) return record;
 
-  const check = { at, version: text.version, result: withoutRuns(result) };
   if (!isStaged(result)) {
     // After a time-out, the score is only a lower bound.
     const isInconclusive = checks.some(isStopped) && checks.every((one) => one.passed || isUnchecked(one));
@@ -73,7 +82,7 @@ function withResult(stored: AttemptRecord, started: StartedCheck, result: Exerci
   const current = { ...recordFor(exercise, record, text), versionBeforeReset: null, unfinished: null };
   // The first runs of a repair name the current complaint by their ticks, and do not count as having reached it.
   if (result.isQuick && result.form === "repair") return { ...current, firstRuns: check };
-  const moved = { ...current, ...positionAfter(current, result, stageCount) };
+  const moved = { ...current, ...positionAfter(current, result, stageCount), kept: keptAfter(current, result) };
   // A check under `--stage` says nothing about the later stages, so it moves only the hints.
   if (isLimited) return moved;
   return result.isQuick ? { ...moved, firstRuns: check } : withWholeCheck(moved, check, result, text);
@@ -96,41 +105,14 @@ function withoutRuns(result: ExerciseResult): ExerciseResult {
   return { ...rest, ...(focus !== undefined && { focus }) };
 }
 
-/** Where a check leaves the learner, and the failing runs to replay at the next one. */
-function positionAfter(
-  old: AttemptRecord,
-  result: StagedResult,
-  stageCount: number,
-): Pick<AttemptRecord, "stage" | "step" | "kept"> {
-  const ladder = ladderOf(result);
-  const opened = result.form === "repair" && result.passed ? ladder?.steps.length : ladder?.current;
+/** The failing runs to replay at the next check. */
+function keptAfter(old: AttemptRecord, result: StagedResult): AttemptRecord["kept"] {
   // A failed check's `keep` is the data from which its failing run can be replayed. A step's run is not kept, since
   // it would then fail its stage.
   const failingEntries = result.checks
     .filter((check) => !stepShownBy(result, check))
     .flatMap(({ name, keep }) => (keep === undefined ? [] : [[name, keep] as const]));
-  return {
-    stage: workingStage(old.stage, result, stageCount),
-    step: Math.max(old.step, opened ?? 0),
-    kept: { ...old.kept, ...Object.fromEntries(failingEntries) },
-  };
-}
-
-/**
- * The stage whose hints the learner gets: usually the first that fails. In a lab, a change that breaks an earlier stage
- * leaves the learner at the `previous` one, if a passing step shows that the later work is still in the file.
- */
-function workingStage(previous: number, result: StagedResult, stageCount: number): number {
-  const steps = ladderOf(result)?.steps ?? [];
-  if (result.form === "repair") return stageReached(result);
-  // A pass under `--stage` says nothing about the later stages.
-  if (result.passed) return Math.min(Math.max(previous, result.stages.length + 1), stageCount);
-  // Later work is a step beyond the failing stage, and at most one stage before `previous`. `builtStage` caps that at
-  // the last stage that has steps.
-  const laterStage = Math.max(previous - 1, stageReached(result) + 1);
-  const builtStage = Math.min(laterStage, steps.at(-1)?.stage ?? 0);
-  const hasLaterWork = steps.some(({ stage, state }) => stage >= builtStage && state === "passed");
-  return Math.max(stageReached(result), hasLaterWork ? previous : 1);
+  return { ...old.kept, ...Object.fromEntries(failingEntries) };
 }
 
 function withWholeCheck(old: AttemptRecord, check: LastCheck, result: StagedResult, text: AnswerText): AttemptRecord {

@@ -4,8 +4,9 @@
  */
 import type { StageCheckOptions } from "../../lib/course/grading/processes/messages";
 import type { MeasuredAttempt } from "../../lib/course/grading/result";
-import type { CheckedVersion, LastCheck } from "../course/api-types";
+import type { CheckedVersion, LastCheck, TextIdentity } from "../course/api-types";
 import * as is from "../course/records/fields";
+import { inOrderOfTime, keptChecks, verdictsIn } from "./checked-texts";
 
 export const storedCheck = is.objectWith<LastCheck>({
   at: is.text,
@@ -38,6 +39,13 @@ export const attemptRecord = is.record({
   firstRuns: is.nullable(storedCheck, is.newest),
   /** A check after those two that has no verdict, because the answer did not load or ran out of time. */
   unfinished: is.nullable(storedCheck, is.newest),
+  /** The verdicts on other recent texts, oldest first. `keptChecks` limits and merges them. */
+  earlierChecks: is.withDefault(is.listOf(storedCheck), []),
+  /** The checked text that a save has replaced last, and when. Its verdict is shown until a later check has one. */
+  editedFrom: is.nullable(
+    is.objectWith<TextIdentity & { readonly at: string }>({ version: is.text, at: is.text }),
+    is.newest,
+  ),
   /** How often an import has replaced the answer. A check during which this changes gives only points. */
   imports: is.withDefault(is.count, 0, own),
   /** How often the answer was reset. A check during which this changes does not end the reset. */
@@ -75,6 +83,10 @@ export const checkFields = ["unfinished", "firstRuns", "last"] as const;
 export const latestCheckOf = ({ unfinished, firstRuns, last }: AttemptRecord): LastCheck | null =>
   unfinished ?? firstRuns ?? last;
 
+/** When the answer was last checked, whichever of its texts it has now. Undefined if the record has no check. */
+export const checkedAtOf = (record: AttemptRecord): string | undefined =>
+  (record.unfinished ?? verdictsIn(record).at(-1))?.at;
+
 type Best = Pick<AttemptRecord, "best" | "bestText">;
 
 /** The higher of two best scores, with its text. Of equal scores, `later` wins if it has a text. */
@@ -94,9 +106,11 @@ export function mergeAttempt(
   isImported: boolean,
 ): AttemptRecord {
   const old = mine ?? emptyRecord;
-  return {
+  const merged = {
     ...attemptRecord.merge(old, theirs, isImported || mine === undefined),
     ...(isImported ? higherBest(old, theirs) : higherBest(theirs, old)),
     imports: old.imports + Number(isImported),
   };
+  // The answer that loses becomes an earlier version, and keeps its verdict.
+  return { ...merged, earlierChecks: keptChecks(merged, inOrderOfTime([old, theirs].flatMap(verdictsIn))) };
 }

@@ -3,7 +3,7 @@ import { isStaged, ladderOf } from "../../lib/course/grading/forms";
 import { answerStatusOf, type ChapterQuestion } from "../course/prediction-questions";
 import type { Chapter, CourseMap, Exercise } from "../course/api-types";
 import type { Answers } from "./answers";
-import { attemptRecordOf, checkFields, latestCheckOf, type AttemptRecord } from "./attempt-record";
+import { attemptRecordOf, checkedAtOf, checkFields, type AttemptRecord } from "./attempt-record";
 import type { ProgressRecords } from "./progress-records";
 import { standingOf, type AnswerText, type ExerciseOutline } from "./standing";
 
@@ -23,7 +23,8 @@ interface ProgressSources {
 
 /** An exercise as its stored results describe it, without hints. The map must not load every exercise's checks. */
 function outlineIn(record: AttemptRecord, points: number | null): ExerciseOutline {
-  const results = checkFields.flatMap((field) => record[field]?.result ?? []).filter(isStaged);
+  const checks = [...checkFields.map((field) => record[field]), ...record.earlierChecks.toReversed()];
+  const results = checks.flatMap((check) => check?.result ?? []).filter(isStaged);
   const steps = results.map(ladderOf).find((ladder) => ladder !== undefined)?.steps ?? [];
   // After checks under `--stage` alone, the record has a stage but no result.
   const stageCount = Math.max(...results.map(({ stages }) => stages.length), record.stage);
@@ -57,7 +58,7 @@ export async function standingIn(
 export function standingFrom(entry: unknown, points: number | null, text: AnswerText | null): ListedStanding {
   const record = attemptRecordOf(entry);
   const { best, passed, stage, complaint, changedSinceBest } = standingOf(outlineIn(record, points), record, text);
-  const checkedAt = latestCheckOf(record)?.at;
+  const checkedAt = checkedAtOf(record);
   return {
     best,
     passed,

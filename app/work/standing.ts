@@ -11,7 +11,9 @@ import { stageResults, stepsOf, type Stage } from "../../lib/course/grading/stag
 import type { CheckedVersion, ExerciseFile, LastCheck, Standing, Tick } from "../course/api-types";
 import { latestCheckOf, type AttemptRecord } from "./attempt-record";
 import { changeSinceBest } from "./best-text";
+import { checksOfText, identityOf, isSameText } from "./checked-texts";
 import { hintsOfComplaint, hintsOfExercise, hintsOfStage, type HintList } from "./hint-lists";
+import { positionAfter } from "./position-after";
 
 /** What `standingOf` needs to know about an exercise. */
 export interface ExerciseOutline {
@@ -19,6 +21,8 @@ export interface ExerciseOutline {
   readonly maxScore: number;
   readonly hints: readonly string[];
   readonly stages?: readonly Stage[] | undefined;
+  /** A hash of the exercise's file of checks. Without it, no verdict counts as one of older checks. */
+  readonly checksVersion?: string | undefined;
 }
 
 export type AnswerText = Pick<ExerciseFile, "content" | "version" | "pristine">;
@@ -38,9 +42,9 @@ export function standingOf(
 ): Standing {
   const { form, maxScore } = exercise;
   const record = recordFor(exercise, stored, text);
-  const { best, bestText, last } = record;
+  const { best, bestText, last, firstRuns } = record;
   const shown = latestCheckOf(record);
-  const isChanged = ({ version }: LastCheck): boolean => text !== null && version !== text.version;
+  const outdated = (check: LastCheck | null): Standing["outdated"] => whyOutdated(check, exercise, text);
   const changedSinceBest = text === null ? undefined : changeSinceBest(stored, text);
   const position = positionOf(exercise, record);
   const hints = hintsAt(exercise, position, record);
@@ -51,14 +55,16 @@ export function standingOf(
     passed: best >= maxScore,
     ...(bestText !== undefined && { bestText }),
     ...(changedSinceBest && { changedSinceBest }),
-    isBestEarlier: (last?.result.score ?? best) < best || (changedSinceBest === "kept" && (!last || isChanged(last))),
+    isBestEarlier:
+      (last?.result.score ?? best) < best || (changedSinceBest === "kept" && (!last || outdated(last) === "text")),
     running,
     last: shown,
-    isChanged: shown !== null && isChanged(shown),
+    outdated: outdated(shown),
+    outdatedTicks: outdated(firstRuns ?? last) ? "all" : outdated(last) && "earned",
     failure: (shown && failuresToShow(shown.result)[0]) ?? null,
     ...position,
-    isStageNew: shown !== null && isStageNew(shown.result, record.checked),
-    milestone: milestoneOf(record.checked, form) ?? null,
+    isStageNew: shown !== null && isStageNew(shown, record.checked),
+    milestone: milestoneOf(record, form) ?? null,
     hints: hints.open,
     hintCount: hints.count,
   };
@@ -69,22 +75,67 @@ export const undoesReset = ({ versionBeforeReset, last, firstRuns }: AttemptReco
   [versionBeforeReset, last?.version, firstRuns?.version].includes(text.version);
 
 /**
- * The record without the checks that say nothing about `text`. With stages, a learner begins again after a reset, and
- * also if another program, such as git, has restored the stub.
+ * The record as it applies to `text`. If that text was checked before, or was edited from one that was, the
+ * checks and the position are those of that text. Otherwise a learner begins an exercise with stages again after a
+ * reset, and also if another program, such as git, has restored the stub.
  */
 export function recordFor(exercise: ExerciseOutline, record: AttemptRecord, text: AnswerText | null): AttemptRecord {
   const { form, stages = [] } = exercise;
+  const identity = text && identityOf(text);
+  const isOwn = (check: LastCheck | null): boolean =>
+    check !== null && identity !== null && isSameText(check, identity);
   // The course may have changed the exercise since, for example from a lab into a repair.
   const adapted = (check: LastCheck | null): LastCheck | null => {
     if (check === null || isStaged(check.result) !== hasStages(exercise)) return null;
     // The pass of a check that played fewer stages would read as a pass of all.
     if (isStaged(check.result) && check.result.stages.length < stages.length) return null;
-    return { ...check, result: { ...check.result, form } as ExerciseResult };
+    return { ...check, ...(isOwn(check) && identity), result: { ...check.result, form } as ExerciseResult };
   };
-  const current = { ...record, unfinished: adapted(record.unfinished) };
   const wasReset = text !== null && (text.pristine || record.versionBeforeReset !== null) && !undoesReset(record, text);
-  if (wasReset && hasStages(exercise)) return { ...current, last: null, firstRuns: null, stage: 1, step: 0 };
-  return { ...current, last: adapted(record.last), firstRuns: adapted(record.firstRuns) };
+  const beginsAgain = wasReset && hasStages(exercise);
+  const latest = {
+    ...record,
+    unfinished: adapted(record.unfinished),
+    ...(beginsAgain
+      ? { last: null, firstRuns: null, stage: 1, step: 0 }
+      : { last: adapted(record.last), firstRuns: adapted(record.firstRuns) }),
+  };
+
+  const own = identity && checksOfText(record, identity);
+  const { editedFrom, unfinished } = record;
+  const precedesEdit = (check: LastCheck | null): boolean => editedFrom !== null && (check?.at ?? "") < editedFrom.at;
+  const followsEdit = !beginsAgain && precedesEdit(record.firstRuns ?? record.last);
+  const checks = own ?? (followsEdit ? checksOfText(record, editedFrom!) : null);
+  if (checks === null) return latest;
+  const showsUnfinished = isOwn(unfinished) || (own === null && !precedesEdit(unfinished));
+  const shown = { last: adapted(checks.last) ?? latest.last, firstRuns: adapted(checks.firstRuns) };
+  return {
+    ...latest,
+    ...shown,
+    ...positionWith(shown.firstRuns ?? shown.last, latest, stages.length),
+    unfinished: showsUnfinished ? latest.unfinished : null,
+  };
+}
+
+/** The stage and the step at which `check` would leave the learner, if it came after the checks of `latest`. */
+function positionWith(check: LastCheck | null, latest: AttemptRecord, stageCount: number): Partial<AttemptRecord> {
+  const isLatest = check?.at === (latest.firstRuns ?? latest.last)?.at;
+  return check && !isLatest && isStaged(check.result) ? positionAfter(latest, check.result, stageCount) : {};
+}
+
+/** @param check one of `recordFor`, whose `version` is that of `text` if it has judged that text */
+function whyOutdated(
+  check: LastCheck | null,
+  exercise: ExerciseOutline,
+  text: AnswerText | null,
+): Standing["outdated"] {
+  if (check === null) return null;
+  if (text !== null && check.version !== text.version) return "text";
+  const { checksVersion, maxScore } = exercise;
+  if (checksVersion === undefined) return null;
+  // Of a check without a `checksVersion`, only the maximum can be compared.
+  const isSame = check.checksVersion ? check.checksVersion === checksVersion : check.result.maxScore === maxScore;
+  return isSame ? null : "checks";
 }
 
 type Position = Pick<Standing, "ticks" | "stage" | "step" | "complaint">;
@@ -179,22 +230,27 @@ export function hintsAt(
   return hintsOfComplaint(stepsOf(stages)[complaint.number - 1]!, record, stages[stage.number - 1]);
 }
 
+/** The entry of `versions` for the text of a whole `check`, or else the newest. */
+const versionOf = (check: LastCheck | null, versions: readonly CheckedVersion[]): CheckedVersion | undefined =>
+  versions.findLast(({ fingerprint }) => fingerprint === check?.fingerprint) ?? versions.at(-1);
+
 /** Whether the checked text is the first to reach its failing stage. @param versions has only the whole checks */
-function isStageNew(result: ExerciseResult, versions: readonly CheckedVersion[]): boolean {
+function isStageNew(check: LastCheck, versions: readonly CheckedVersion[]): boolean {
+  const { result } = check;
   if (!isStaged(result) || result.passed || result.problems.length > 0) return false;
   const count = result.stages.filter(({ passed }) => passed).length;
-  const own = isQuick(result) ? null : versions.at(-1)?.fingerprint;
+  const own = isQuick(result) ? null : versionOf(check, versions)?.fingerprint;
   const isOwn = ({ fingerprint, stagesPassed }: CheckedVersion): boolean =>
     fingerprint === own && stagesPassed === count;
   return count > 0 && own !== undefined && versions.every((version) => version.stagesPassed < count || isOwn(version));
 }
 
 /**
- * The version of the answer to compare the latest with. After a regression, that is the last version that got further;
- * otherwise, the first that got as far as the latest. Undefined if no version has got anywhere.
+ * The version of the answer to compare that of `last` with. After a regression, that is the last version that got further;
+ * otherwise, the first that got as far. Undefined if no version has got anywhere.
  */
-function milestoneOf(versions: readonly CheckedVersion[], form: ExerciseForm): CheckedVersion | undefined {
-  const latest = versions.at(-1);
+function milestoneOf({ checked: versions, last }: AttemptRecord, form: ExerciseForm): CheckedVersion | undefined {
+  const latest = versionOf(last, versions);
   if (latest === undefined) return undefined;
   const measure = form === "repair" ? "settled" : "stagesPassed";
   const reached = latest[measure] ?? 0;

@@ -12,7 +12,7 @@ import type { CoursePlan } from "../../course/plan/plan";
 import { planForLearner } from "../../course/plan/read-plan";
 import { answerStatusOf } from "../../course/prediction-questions";
 import { Answers } from "../../work/answers";
-import { latestCheckOf } from "../../work/attempt-record";
+import { checkedAtOf } from "../../work/attempt-record";
 import type { AttemptRecords } from "../../work/attempt-record";
 import { readAttempts } from "../../work/attempts";
 import { standingFrom, standingIn } from "../../work/course-map";
@@ -78,8 +78,8 @@ function isPassed(standing: Standing, id: string): boolean {
 const checksOf = ({ attempts }: Standing): readonly { readonly id: string; readonly at: string }[] =>
   Object.entries(attempts)
     .flatMap(([id, record]) => {
-      const check = latestCheckOf(record);
-      return check === null ? [] : [{ id, at: check.at }];
+      const at = checkedAtOf(record);
+      return at === undefined ? [] : [{ id, at }];
     })
     .toSorted((left, right) => right.at.localeCompare(left.at));
 

@@ -163,7 +163,12 @@ function Evidence({ session, selectedStep, check, source }: FailureProperties): 
         </p>
       )}
       {showsWholeRun ? null : (
-        <StoryboardTable story={storyboard!} selectedFrame={selectedFrame} onChoose={selectFrame} />
+        <StoryboardTable
+          story={storyboard!}
+          selectedFrame={selectedFrame}
+          linksLines={source !== undefined}
+          onChoose={selectFrame}
+        />
       )}
       {showsWholeRun && run ? (
         <WholeRun

@@ -15,10 +15,10 @@ import { InlineMarkdown } from "../output/inline-markdown";
 import type { ExerciseSession } from "../state/exercises/exercise-session";
 import type { ShownCheck } from "../state/exercises/grading";
 import { Prose } from "../views/common/prose";
-import { Hints } from "../views/exercise/outcome";
+import { Hints, OutdatedNote } from "../views/exercise/outcome";
 import { StageFailure, type PaneProperties } from "./failure";
 import { StepCode, StepTicks, type Step } from "./lab-steps";
-import { ChapterText, FirstRunsNotice, isOutdated, Notices, ResultSummary } from "./stage-pane";
+import { awaitsFirstResult, ChapterText, FirstRunsNotice, Notices, ResultSummary } from "./stage-pane";
 
 interface ComplaintProperties {
   readonly session: ExerciseSession;
@@ -50,7 +50,7 @@ function ComplaintHelp({ session, complaint }: ComplaintProperties): JSX.Element
 }
 
 const statusTexts = {
-  passed: "✓ Your last whole check passed all runs of this complaint.",
+  passed: "✓ A whole check has passed all runs of this complaint.",
   "no failure yet": "The first runs of this complaint found no failure.",
   failed: "",
   "not reached": "Check tries these runs once the earlier complaints are settled.",
@@ -144,14 +144,14 @@ export function RepairPane({ shown, children, help, ...paneProperties }: Propert
   return (
     <section class="workbench-stage" aria-label="Task and result">
       <StepTicks state={state} openStep={complaint} onChoose={({ number }) => choose(number)} />
-      <div class="outcome" key={chosenNumber} tabIndex={0} aria-busy={isOutdated(session)}>
+      <div class="outcome" key={chosenNumber} tabIndex={0} aria-busy={awaitsFirstResult(session)}>
         {children}
         {isWhole && chosenNumber === openNumber && !isFinished ? <News result={result} /> : null}
         {result && <FirstRunsNotice session={session} result={result} />}
         {shown && <Notices {...paneProperties} shown={shown} passedStage={0} />}
         {complaint ? <Complaint {...paneProperties} complaint={complaint} shown={shown} /> : null}
         {isFinished && !complaint ? (
-          <AllSettled complaints={steps} isCurrent={result.passed && !state.isChanged} />
+          <AllSettled complaints={steps} isCurrent={result.passed && state.outdated !== "text"} />
         ) : null}
         {result && <ResultSummary {...paneProperties} result={result} />}
         {help}
@@ -163,6 +163,7 @@ export function RepairPane({ shown, children, help, ...paneProperties }: Propert
         </div>
         <ChapterText session={session} />
       </div>
+      <OutdatedNote outdated={state.outdated} />
     </section>
   );
 }

@@ -10,6 +10,8 @@ import { isFailureAction } from "./run-step-highlight";
 interface Properties {
   readonly story: Storyboard;
   readonly selectedFrame: StoryFrame | undefined;
+  /** False if the checked text is not known, so that its lines cannot be found in the editor. */
+  readonly linksLines: boolean;
   /** Called when a row is selected. */
   readonly onChoose: (frame: StoryFrame, clickedLine?: number) => void;
 }
@@ -76,6 +78,7 @@ const withCodeSpans = (text: string): readonly (string | JSX.Element)[] =>
 function FrameRow({
   story,
   selectedFrame,
+  linksLines,
   onChoose,
   frame,
   previous,
@@ -86,7 +89,7 @@ function FrameRow({
       event.stopPropagation();
       onChoose(frame, line);
     };
-    return line === undefined ? null : (
+    return line === undefined || !linksLines ? null : (
       <button type="button" class="story-line" tabIndex={isSelected ? 0 : -1} onClick={onClick}>
         {`${word} ${line}`}
       </button>

@@ -6,6 +6,7 @@ import { totalmem } from "node:os";
 import { grading } from "distlab";
 import { usableCores } from "../../course/cpu-count";
 import type { Grader } from "../../course/api-types";
+import { checksVersionOf } from "../../course/checks-version";
 import { readStepCode } from "../../course/lab-step-code";
 import { Answers } from "../answers";
 import { Attempts, type ExerciseChecker } from "../attempts";
@@ -33,7 +34,8 @@ const createChecker = (folders: CourseFolders): ExerciseChecker<DiskCheckOptions
   async metadata(id) {
     // `difference` is a note on how the reference solution differs from other right answers.
     const { checks, kind, form, hints, difference, choices, stages } = grading.loadExercise(folders.course, id);
-    return { kind, form, maxScore: grading.pointsOf({ checks }), hints, difference, choices, stages };
+    const checksVersion = checksVersionOf(grading.exerciseFiles(folders.course, id).checks);
+    return { kind, form, maxScore: grading.pointsOf({ checks }), hints, difference, choices, stages, checksVersion };
   },
   solution: (id) => readText(grading.exerciseFiles(folders.course, id).solution),
   stageSolution: (id, stage) => readText(grading.stageSolution(folders.course, id, stage)),

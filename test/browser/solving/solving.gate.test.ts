@@ -162,7 +162,7 @@ describe("an exercise in the page", () => {
       await poll(() => last.locator(".check.is-right").count()).toBe(3);
       await last.getByText("two clients may use the same id", { exact: true }).waitFor();
       await write(page, stub);
-      await last.getByText("Your answer has changed since.").waitFor();
+      await last.getByText("Your answer has changed since this check.").waitFor();
     });
   }
 

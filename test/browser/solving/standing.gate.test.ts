@@ -211,7 +211,7 @@ describe("on the server", () => {
     await press(page, "Undo reset");
     await pointsOf(page).toBe("✓ 10 of 10 points");
     expectOnce(await ticksOf(page)).toContain("✓");
-    expectOnce(await page.getByText(/Edited since|has changed since/).count()).toBe(0);
+    expectOnce(await page.getByText("Out of date").count()).toBe(0);
   });
 
   test("the ticks of a lab's steps and its failing run outlast a reload", async () => {

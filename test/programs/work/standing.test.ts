@@ -144,7 +144,7 @@ describe.each(["the first try", "a try after a reset"])("a reset during the chec
       expect(await shown()).toBe("1: no ticks");
       await undo();
     }
-    expect([await shown(), (await attempts.state(id)).isChanged]).toEqual(["3: passed, passed, failed", false]);
+    expect([await shown(), (await attempts.state(id)).outdated]).toEqual(["3: passed, passed, failed", null]);
     await write("better, edited");
     expect(await shown()).toBe("3: passed, passed, failed");
   });

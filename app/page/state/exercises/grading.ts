@@ -22,7 +22,7 @@ export type GradingPhase =
   | { readonly kind: "failed"; readonly reason: string };
 
 /** The standing's `last` check and `failure`, with the runs if this page has watched that check. */
-export interface ShownCheck extends course.LastCheck, Pick<course.ExerciseState, "failure" | "isChanged"> {
+export interface ShownCheck extends course.LastCheck, Pick<course.ExerciseState, "failure" | "outdated"> {
   /** Whether the result comes from the record, and so lacks its runs. */
   readonly isStored: boolean;
   /** The text that was checked, if the page knows it. */
@@ -92,15 +92,21 @@ export class ExerciseGrading {
   #lastLoad: Promise<unknown> = Promise.resolve();
 
   readonly shown: ReadonlySignal<ShownCheck | null> = computed(() => {
-    const { last, isChanged = false } = this.state.value ?? {};
+    const { last, outdated = null } = this.state.value ?? {};
     if (!last) return null;
     const watched = this.#watched.value;
     const result = watched?.at === last.at ? watched : last.result;
     const failure = failuresToShow(result)[0] ?? null;
     const judged = [this.file.value, this.#running?.file].find((file) => file?.version === last.version);
     const source = failure?.stepped?.file.text ?? judged?.content;
-    return { ...last, result, failure, isChanged, isStored: result !== watched, source };
+    return { ...last, result, failure, outdated, isStored: result !== watched, source };
   });
+
+  /** Whether the check that this page has started judges another text than the answer has now. */
+  get isCheckingOtherText(): boolean {
+    const judged = this.phase.value.kind === "checking" ? this.#running?.file : null;
+    return judged ? judged.version !== this.file.value?.version : false;
+  }
 
   /** @param file the answer as it is saved */
   constructor(

@@ -147,7 +147,7 @@ export function ExerciseEditor({
   const hasCellRun = useComputed(() => chapter.runner.runs.value.get(cellId)?.kind === "done").value;
   useEffect(() => {
     const state = grading.state.peek();
-    const isUnchecked = state !== null && (state.last === null || state.isChanged);
+    const isUnchecked = state !== null && (state.last === null || state.outdated !== null);
     if (hasCellRun && isUnchecked && exercise.file.peek()?.pristine === false) void check(false);
   }, [hasCellRun]);
   const [isAnswerHidden, showAnswer] = useHiddenAnswer(exercise);

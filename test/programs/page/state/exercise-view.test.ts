@@ -285,9 +285,9 @@ describe("a result", () => {
     await showResult([passing("adds")]);
     expect(read("section > .soft")).toBe("");
     await type("spoilt");
-    expect(read("section > :first-child")).toBe("Your answer has changed since this check.");
+    expect(read("section > :first-child")).toBe("Out of date. Your answer has changed since this check.");
     await type(answer);
-    expect(read("section > .soft")).toBe("");
+    expect(read("section > .soft, .outdated-note")).toBe("");
   });
 
   test("calls the points the best ones while the answer is not the text that earned them", async () => {
@@ -306,7 +306,7 @@ describe("a result", () => {
       "best: 17 of 36 points\nLast checked on 11 May 2031, 14:05.\nFailing runs are not kept here. Press “Check” to see them again.",
     );
     await type("newer");
-    expect(read("section > :first-child")).toBe("Last checked on 11 May 2031, 14:05. Your answer has changed since.");
+    expect(read("section > p")).toMatch(/^Out of date\. Your answer .*\nLast checked on 11 May 2031, 14:05\./);
     await check({ ...result, score: 17 });
     expect(read(".points, section > .soft")).toBe("17 of 36 points");
   });

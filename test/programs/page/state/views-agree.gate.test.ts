@@ -12,58 +12,11 @@ import { Attempts } from "../../../../app/work/attempts";
 import { standingIn } from "../../../../app/work/course-map";
 import { mergeRecords } from "../../../../app/work/merge-records";
 import { MemoryStore } from "../../../../app/work/text-store";
-import { ticksOf } from "../../../../lib/course/grading/complaints";
 import { hasStages } from "../../../../lib/course/grading/forms";
 import { checkStoppedMessage } from "../../../../lib/course/grading/processes/messages";
 import type { ExerciseForm, ExerciseResult } from "../../../../lib/course/grading/result";
-import { exerciseResult, type Circumstances } from "../../../../lib/course/grading/score";
-import { stepsOf } from "../../../../lib/course/grading/stages";
 import { createRandom } from "../../../../lib/sim/random";
-import { failing, passing } from "../../../grading/answers/results";
-
-const stub = "0 stub";
-const numbers = [1, 2, 3];
-
-/** An answer passes as many checks, of one point each, as its first character says. With an "x" it does not load. */
-const levelOf = (text: string): number => Number.parseInt(text) || 0;
-
-function exerciseOf(form: ExerciseForm) {
-  const hintsOf = (place: string) => [`First for ${place}.`, `Second for ${place}.`];
-  const stages = numbers.map((number) => {
-    const step = { goal: `goal ${number}`, hints: hintsOf(`step ${number}`) };
-    const parts = {
-      ...(form === "lab" && { steps: [step] }),
-      ...(form === "repair" && { complaints: [{ ...step, group: [0] }] }),
-    };
-    return { title: `title ${number}`, hints: hintsOf(`stage ${number}`), ...parts };
-  });
-  const isStaged = hasStages({ form });
-  const checks = numbers.map((number) => ({
-    name: `check ${number}`,
-    kind: "seeds" as const,
-    points: 1,
-    ...(isStaged && { stage: number }),
-  }));
-  const facts = { id, title: "", kind: "write" as const, exports: [], difference: "", maxScore: 3 };
-  return { ...facts, form, checks, hints: hintsOf("all"), ...(isStaged && { stages }) };
-}
-
-function judge(form: ExerciseForm, text: string, circumstances: Circumstances = {}): ExerciseResult {
-  const exercise = exerciseOf(form);
-  const problems = circumstances.problems ?? (text.startsWith("x") ? ["a bracket is missing"] : []);
-  if (problems.length > 0) return exerciseResult(exercise, [], { problems });
-  const level = levelOf(text);
-  const verdicts = numbers
-    .slice(0, level + 1)
-    .map((number) => (number <= level ? passing : failing)(`check ${number}`, { stage: number, seed: 100 * number }));
-  const result = exerciseResult(exercise, verdicts, circumstances);
-  const ladder = ticksOf(
-    stepsOf(exercise.stages).map((step) => ({ ...step, group: [0] })),
-    result.checks,
-    true,
-  );
-  return result.form === "lab" || result.form === "repair" ? { ...result, ladder } : result;
-}
+import { exerciseOf, judge, levelOf, numbers, stub } from "./levels";
 
 /** A check that goes on when the test says so. */
 interface HeldCheck {
@@ -129,7 +82,7 @@ async function newPage(form: ExerciseForm) {
     place: textsOf(".complaint > h2:first-child, .step-task h2, .stage-tabs [aria-current='true'] span"),
     hints: textsOf("ol.hints p"),
     failure: textsOf(".broken-rule, .is-wrong .check-name, .outcome p.bad"),
-    isChanged: /has changed since|Edited since/.test(container.textContent),
+    isChanged: textsOf(".outdated-note").length > 0,
   });
   return { session: openSessions.peek().at(-1)!, view, close };
 }
@@ -153,7 +106,10 @@ test.each(cases)("all views of a %s exercise agree (seed %i)", async (form, seed
 
   /** `ticks` is the most ticks that any view may show, and with `isExact` it must show that many. */
   const model = { best: 0, ticks: 0, isExact: true, isOvertaken: false, wasReset: false };
+  /** The texts that have a verdict, and whether that is of all their runs. */
+  const judged = new Map<string, "first runs" | "whole">();
   const noteVerdict = (text: string): void => {
+    if (!text.startsWith("x")) judged.set(text, "whole");
     model.best = Math.max(model.best, levelOf(text));
     if (!model.isOvertaken && !text.startsWith("x")) Object.assign(model, { ticks: levelOf(text), isExact: true });
   };
@@ -174,6 +130,7 @@ test.each(cases)("all views of a %s exercise agree (seed %i)", async (form, seed
       const { held } = work;
       if (!held || !isStaged || held.text.startsWith("x")) return;
       model.isExact = false;
+      judged.getOrInsert(held.text, "first runs");
       await settled(() => held.request.onFirstResult!(judge(form, held.text, { isQuick: true })));
       // A page that only follows the check polls the server for this.
       await settled(page.session.reload);
@@ -196,6 +153,12 @@ test.each(cases)("all views of a %s exercise agree (seed %i)", async (form, seed
     "undo reset": () => settled(() => page.session.exercise.undoReset()),
     "best version": () =>
       settled(() => page.session.exercise.replaceText(page.session.grading.state.peek()!.bestText ?? "0 a")),
+    async restore() {
+      const text = random.pick(["0 a", ...judged.keys()]);
+      const { exercise, reload } = page.session;
+      const inOtherEditor = () => work.store.write(exercisePath(id), text).then(reload);
+      await settled(random.pick([() => exercise.edit(text), () => exercise.replaceText(text), inOtherEditor]));
+    },
     hint: () => settled(() => page.session.grading.openHint()),
     async load() {
       const other = openWork(form);
@@ -215,14 +178,31 @@ test.each(cases)("all views of a %s exercise agree (seed %i)", async (form, seed
       page = await newPage(form);
     },
   };
-  const often = ["edit", "edit", "check", "check", "check", "first runs", "finish", "finish"] as const;
+  const often = [
+    "edit",
+    "edit",
+    "check",
+    "check",
+    "check",
+    "first runs",
+    "finish",
+    "finish",
+    "restore",
+    "restore",
+  ] as const;
   const names = [...often, ...(Object.keys(steps) as (keyof typeof steps)[])];
 
   const played: string[] = [];
   for (let count = 0; count < 30; count++) {
     const name = random.pick(names);
+    const before = await work.answers.read(id);
     await steps[name]();
     const { content, pristine } = await work.answers.read(id);
+    // A text has its own ticks, and they stay while it is edited, even if a check of another text ends meanwhile.
+    const verdict = pristine ? undefined : judged.get(content);
+    if (verdict) Object.assign(model, { ticks: levelOf(content), isExact: verdict === "whole" });
+    else if (judged.has(before.content) && !before.pristine && !pristine)
+      model.isOvertaken ||= work.held?.text !== before.content;
     played.push(`${name} (${content})`);
     const story = `after ${played.join(", ")}`;
     const state = await work.exerciseState();
@@ -252,6 +232,17 @@ test.each(cases)("all views of a %s exercise agree (seed %i)", async (form, seed
     if (isAtComplaint) expect(view.place, story).toEqual([`Complaint ${complaint.number}: goal ${complaint.number}`]);
     if (isAtComplaint || !isStaged)
       expect(view.hints, `the hints ${story}`).toEqual(view.hints.length > 0 || complaint?.settled !== 3 ? hints : []);
+
+    const loads = !content.startsWith("x");
+    if (loads && judged.has(content)) {
+      const failure = levelOf(content) < 3 ? `check ${levelOf(content) + 1}` : undefined;
+      expect([view.isChanged, state.last?.version, state.failure?.name], `its own verdict ${story}`).toEqual([
+        false,
+        work.store.versionOf(content),
+        failure,
+      ]);
+    } else if (loads && state.last && (isStaged || !work.held))
+      expect(view.isChanged, `another text's verdict ${story}`).toBe(true);
 
     expect([best, levelOf(state.bestText ?? "")], `the points ${story}`).toEqual([model.best, model.best]);
     const ticks = (form === "repair" ? view.steps : view.stages).filter((tick) => tick.includes("✓")).length;

@@ -321,13 +321,14 @@ describe("a failure", () => {
 
   test.each([
     [answer, "", 2],
-    ["older", " Your answer has changed since.", 0],
+    ["older", "Out of date. Your answer has changed since this check.", 0],
   ])("that was stored marks lines only in the text that was checked (%#)", async (checked, remark, markCount) => {
     await open({ last: { at: onDay(11), version: checked, result: failedAt(failing("survives", { evidence })) } });
     expect(pane().split("\n")[0]).toBe(
-      `Last checked on 11 May 2031, 14:05.${remark} Check again for the whole run and its variables.`,
+      "Last checked on 11 May 2031, 14:05. Check again for the whole run and its variables.",
     );
-    expect([marks().length, read(".story-foot button")]).toEqual([markCount, ""]);
+    expect([read(".outdated-note"), marks().length, read(".story-foot button")]).toEqual([remark, markCount, ""]);
+    expect(all(".storyboard .story-line").length > 0).toBe(markCount > 0);
   });
 });
 
@@ -440,7 +441,11 @@ test("a pass says when the answer is no longer the text that was checked", async
     checked: [version(answer, 2)],
   });
   await settled(() => editor.options.onChange("spoilt"));
-  expect(pane()).toMatch(/^Your answer has changed since this check\.\n✓ Stage 2 has passed/);
+  expect(pane()).toMatch(/^✓ Stage 2 has passed/);
+  expect([read(".outdated-note"), tabs()[0]]).toEqual([
+    "Out of date. Your answer has changed since this check.",
+    "Stage 1: Count, passed, out of date",
+  ]);
 });
 
 test("first runs without a failure claim no pass, and all runs then give the points", async () => {

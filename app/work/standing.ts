@@ -234,15 +234,13 @@ export function hintsAt(
 const versionOf = (check: LastCheck | null, versions: readonly CheckedVersion[]): CheckedVersion | undefined =>
   versions.findLast(({ fingerprint }) => fingerprint === check?.fingerprint) ?? versions.at(-1);
 
-/** Whether the checked text is the first to reach its failing stage. @param versions has only the whole checks */
+/** Whether `check` is the first to reach its failing stage. @param versions has only the whole checks */
 function isStageNew(check: LastCheck, versions: readonly CheckedVersion[]): boolean {
   const { result } = check;
   if (!isStaged(result) || result.passed || result.problems.length > 0) return false;
   const count = result.stages.filter(({ passed }) => passed).length;
-  const own = isQuick(result) ? null : versionOf(check, versions)?.fingerprint;
-  const isOwn = ({ fingerprint, stagesPassed }: CheckedVersion): boolean =>
-    fingerprint === own && stagesPassed === count;
-  return count > 0 && own !== undefined && versions.every((version) => version.stagesPassed < count || isOwn(version));
+  const own = isQuick(result) ? null : versionOf(check, versions);
+  return count > 0 && own !== undefined && versions.every((version) => version.stagesPassed < count || version === own);
 }
 
 /**

@@ -180,7 +180,7 @@ describe("on the server", () => {
   });
 
   test.each([[["Undo reset"]], [["Best version", "Use this version"]]])(
-    "after a reset and an edit, %j brings the ticks back",
+    "after a reset and another text's check, %j brings the ticks back",
     async (buttons) => {
       const page = await begin(tally, forgetful);
       await check(page);
@@ -188,8 +188,11 @@ describe("on the server", () => {
       await press(page, "Reset");
       await poll(() => ticksOf(page)).toBe("");
       await type(page, "// another try");
+      await check(page);
+      await poll(() => ticksOf(page)).toBe("✗");
       for (const name of buttons) await press(page, name);
       await poll(() => ticksOf(page)).toBe("✓");
+      expectOnce(await page.getByText("Out of date").count()).toBe(0);
     },
   );
 

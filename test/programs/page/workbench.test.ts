@@ -44,7 +44,7 @@ test("a lab's text begins after the exercise before it, and the last lab's goes 
 test.each([
   ["a0", undefined, false],
   ["a0 b1", "b", true],
-  ["a0 b1 b1", "b", true],
+  ["a0 b1 b1", "b", false],
   ["a0 b1 c1", "b", false],
   ["a3 b3 c2", "b", false],
   ["a3 b2 c3", "a", false],

@@ -8,6 +8,7 @@ import { notSavedHeader } from "../work/record-paths";
 import { ProgressRecords } from "../work/progress-records";
 import { NotFoundError } from "../work/store";
 import { chapterPageRoutes } from "./chapter-pages";
+import { RunningChecks } from "./exercise-routes";
 import { courseMap, courseRoutes } from "./course-routes";
 import type { Grader } from "../course/api-types";
 import { HttpError, notFound } from "./errors";
@@ -176,6 +177,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     records: new ProgressRecords(store, reportSaveError),
     answers: new Answers(store, createStubReader(paths)),
     grader: options.grader,
+    checks: new RunningChecks(options.checkMsMax),
     // The course's folder and the learner's.
     places: paths,
   };
@@ -185,7 +187,6 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     ...course,
     library: join(root, "lib"),
     kernels,
-    checkMsMax: options.checkMsMax,
   });
   chapterPageRoutes(app, options.pageFolder, {
     ...course,

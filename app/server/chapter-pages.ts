@@ -9,6 +9,7 @@ import { Prerenderer, clientRenderedPage } from "../course/prerender";
 import type { Answers } from "../work/answers";
 import type { CourseMap, Grader, ChapterHydrationData } from "../course/api-types";
 import { HttpError } from "./errors";
+import type { RunningChecks } from "./exercise-routes";
 import { SerialisedJson } from "./large-notebooks";
 import type { NotebookFiles } from "./notebook-files";
 import { routeParameter } from "./requests";
@@ -18,6 +19,7 @@ export interface ChapterPageServices {
   /** The learner's answer files for exercises. */
   readonly answers: Answers;
   readonly grader: Grader | null;
+  readonly checks: RunningChecks;
   /** Lists the chapters with the learner's progress. */
   readonly map: () => Promise<CourseMap>;
   /** Reads the learner's answers to the chapters' prediction questions. */
@@ -29,11 +31,11 @@ export interface ChapterPageServices {
 /** An exercise's answer file and grading state, as a list of one; empty if the file cannot be read. */
 async function loadExerciseData(
   id: string,
-  { answers, grader }: ChapterPageServices,
+  { answers, grader, checks }: ChapterPageServices,
 ): Promise<ChapterHydrationData["exercises"]> {
   const file = await answers.read(id).catch(() => null);
   if (file === null) return [];
-  return [{ file, state: grader?.has(id) === true ? await grader.state(id) : null }];
+  return [{ file, state: grader?.has(id) === true ? await checks.exerciseState(grader, id) : null }];
 }
 
 export function chapterPageRoutes(app: FastifyInstance, pageFolder: string, services: ChapterPageServices): void {

@@ -2,7 +2,7 @@
 // protect the server, checks of one exercise run one at a time and have a timeout.
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { Answers } from "../work/answers";
-import type { CheckRequest, ExerciseResult, Grader, RunningCheck } from "../course/api-types";
+import type { CheckRequest, ExerciseResult, ExerciseState, Grader, RunningCheck } from "../course/api-types";
 import { badRequest, conflict, forbidden, HttpError, notFound, withHttpErrors } from "./errors";
 import { requestBody, routeParameter } from "./requests";
 import { withPathLock } from "../work/disk/files";
@@ -11,8 +11,7 @@ export interface ExerciseServices {
   /** The learner's answer files. */
   readonly answers: Answers;
   readonly grader: Grader | null;
-  /** The timeout for checking an exercise. */
-  readonly checkMsMax: number;
+  readonly checks: RunningChecks;
 }
 
 /** The size limit for type checking. A longer text would block other requests. */
@@ -43,9 +42,10 @@ interface TrackedCheck {
 }
 
 /** Tracks the latest running check of each exercise, so that any page can follow it or stop it. */
-class RunningChecks {
+export class RunningChecks {
   private readonly running = new Map<string, TrackedCheck>();
 
+  /** @param checkMsMax the timeout for checking an exercise */
   constructor(private readonly checkMsMax: number) {}
 
   /** Stops the exercise's earlier check, which can take minutes, and starts a new one once that has ended. */
@@ -70,6 +70,11 @@ class RunningChecks {
   /** The result to come; undefined if no check of the exercise is running. */
   resultOf(id: string): Promise<ExerciseResult> | undefined {
     return this.running.get(id)?.result;
+  }
+
+  /** The exercise's state, which says whether a check is running. */
+  exerciseState(grader: Grader, id: string): Promise<ExerciseState> {
+    return grader.state(id, this.running.has(id) ? "checking" : null);
   }
 
   /** @param withFirst whether to include the first runs' result, which is too large to send at every request */
@@ -128,9 +133,8 @@ function fileRoutes(app: FastifyInstance, route: string, answers: Answers): void
   );
 }
 
-export function exerciseRoutes(app: FastifyInstance, { answers, grader, checkMsMax }: ExerciseServices): void {
+export function exerciseRoutes(app: FastifyInstance, { answers, grader, checks }: ExerciseServices): void {
   const route = "/course/exercises/:chapter/:name";
-  const checks = new RunningChecks(checkMsMax);
   fileRoutes(app, route, answers);
 
   /** The request's exercise id, and the grader. @throws HttpError 404 for an unknown exercise, 501 without a grader */
@@ -156,7 +160,7 @@ export function exerciseRoutes(app: FastifyInstance, { answers, grader, checkMsM
   });
   app.get(`${route}/state`, async (request) => {
     const { id, grader: exerciseGrader } = await requireGrader(request);
-    return exerciseGrader.state(id, checks.resultOf(id) ? "checking" : null);
+    return checks.exerciseState(exerciseGrader, id);
   });
   app.post(`${route}/hint`, async (request) => {
     const { id, grader: exerciseGrader } = await requireGrader(request);

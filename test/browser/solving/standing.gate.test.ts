@@ -200,7 +200,11 @@ describe("on the server", () => {
     const page = await begin(tally, solution);
     await startCheck(page);
     await says(page, "You can read on and edit meanwhile");
-    const [second] = await Promise.all([openWorkbench(page.context(), server.origin, tally), page.reload()]);
+    const [second, html] = await Promise.all([
+      openWorkbench(page.context(), server.origin, tally),
+      page.reload().then((response) => response!.text()),
+    ]);
+    expectOnce(html).toContain('"running":"checking"');
     for (const tab of [page, second]) await pointsOf(tab).toBe("✓ 10 of 10 points");
   });
 

@@ -118,12 +118,18 @@ export class ExerciseGrading {
 
   /** Loads the standing, and follows a check that another page has started, or this one before a reload. */
   async load(): Promise<void> {
+    // The state that came with the page may already name such a check.
+    if (this.phase.peek().kind === "idle") this.#follow();
     try {
       await this.#loadState();
     } catch {
       // The page keeps the standing that it has, and loads it again when it gets the focus.
       return;
     }
+    this.#follow();
+  }
+
+  #follow(): void {
     if (this.state.peek()?.running === "checking" && this.phase.peek().kind !== "checking")
       this.#ended = this.#watch(course.followCheck, null, false);
   }

@@ -1,7 +1,7 @@
 /** What the workbench shows for each kind of result, and what its controls do. */
 // @vitest-environment-options { "ownProcess": "workbench-view" }
 import { EditorView, type DecorationSet } from "@codemirror/view";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import {
   all,
   answer,
@@ -25,10 +25,12 @@ import {
   settled,
   show,
   stepOf,
+  useBackend,
 } from "./exercise-page";
 import { fingerprintOf } from "../../../../app/notebook/fingerprint";
 import type { ExerciseState } from "../../../../app/page/client/course";
 import { openSessions } from "../../../../app/page/state/exercises/exercise-session";
+import { preloadedExerciseStates } from "../../../../app/page/state/exercises/grading";
 import { route } from "../../../../app/page/state/navigation/route";
 import { ticksOf } from "../../../../lib/course/grading/complaints";
 import { checkStoppedMessage } from "../../../../lib/course/grading/processes/messages";
@@ -330,6 +332,21 @@ describe("a failure", () => {
     expect([read(".outdated-note"), marks().length, read(".story-foot button")]).toEqual([remark, markCount, ""]);
     expect(all(".storyboard .story-line").length > 0).toBe(markCount > 0);
   });
+});
+
+test("a page that is reloaded during a check says that it goes on, before the server has answered", async () => {
+  await open();
+  const last = { at: onDay(11), version: answer, result: { ...failedAt(lost), isQuick: true as const } };
+  preloadedExerciseStates.set(id, { ...(server.exerciseState() as ExerciseState), last, running: "checking" });
+  onTestFinished(() => preloadedExerciseStates.clear());
+  const never = () => new Promise(() => {});
+  useBackend({ ...server, exerciseState: never, followCheck: never });
+  await open();
+  expect([read("header button"), read(".first-runs")]).toEqual([
+    expect.stringContaining("[Stop]"),
+    expect.stringContaining("The remaining runs decide"),
+  ]);
+  expect(pane()).not.toContain("Check again");
 });
 
 test("a check in the terminal replaces the result, and a mere return to the window does not", async () => {

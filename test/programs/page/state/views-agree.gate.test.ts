@@ -130,7 +130,7 @@ test.each(cases)("all views of a %s exercise agree (seed %i)", async (form, seed
       const { held } = work;
       if (!held || !isStaged || held.text.startsWith("x")) return;
       model.isExact = false;
-      judged.getOrInsert(held.text, "first runs");
+      if (!judged.has(held.text)) judged.set(held.text, "first runs");
       await settled(() => held.request.onFirstResult!(judge(form, held.text, { isQuick: true })));
       // A page that only follows the check polls the server for this.
       await settled(page.session.reload);

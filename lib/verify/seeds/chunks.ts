@@ -17,6 +17,7 @@ export interface SeedChunk {
 type ChunkResults = ConstructorParameters<typeof SeedsReport>[0];
 
 /**
+ * The merged report on all chunks, with the same runs as `checkSeeds` would play for one list of their seeds.
  * @param seedLists the seeds of each chunk, all in ascending order
  * @param checkChunks checks chunks, and passes on the results of each
  * @param onProgress is given the report so far

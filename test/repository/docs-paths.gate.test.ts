@@ -10,6 +10,11 @@ const pages = readdirSync(join(root, "docs"), { recursive: true, encoding: "utf8
   .filter((name) => name.endsWith(".md") && !name.startsWith("api"))
   .map((name) => join("docs", name));
 
+const files = ownFiles(root);
+/** A test may be named without its tier, as in `npm test -- x.test.ts`, which also runs x.gate.test.ts. */
+const nameable = new Set(files.flatMap((path) => [path, path.replace(/\.(?:gate|audit)(?=\.test\.ts$)/, "")]));
+const isThere = (path: string): boolean => nameable.has(path) || existsSync(join(root, path));
+
 const anchorsOf = (page: string): string[] =>
   [...read(page).matchAll(/^#+ (.*)/gm)].map(([, heading]) =>
     heading!
@@ -22,7 +27,7 @@ function missingIn(page: string, text: string): string[] {
   // Patterns, such as NN-slug, and built files are not in the repository.
   const paths = [...text.matchAll(/(?<![\w/.])(?:lib|app|test|bench)\/[\w./-]*\w/g)]
     .map(([path]) => path)
-    .filter((path) => !/NN-|\/N$|\/dist\b/.test(path) && !existsSync(join(root, path)));
+    .filter((path) => !/NN-|\/N$|\/dist\b/.test(path) && !isThere(path));
   const links = [...text.matchAll(/]\(([\w./-]+\.md)?(?:#([\w-]+))?\)/g)].filter(([, file, anchor]) => {
     const target = file === undefined ? page : join(dirname(page), file);
     return !existsSync(join(root, target)) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
@@ -40,17 +45,16 @@ test("the README's table lists every page of the manual", () => {
   expect(names.filter((name) => !table.includes(`(docs/${name})`))).toEqual([]);
 });
 
-const files = ownFiles(root);
 const folders = new Set(files.flatMap((path) => path.split("/").slice(0, -1)));
 const commentsOf = (code: string): string => code.match(/^\s*(?:\/\/|\/?\*|# ).*/gm)?.join("\n") ?? "";
 
 /** The paths in a text that the repository lacks. A path may begin in any folder, as `judge/remarks.ts` does. */
 function missingPaths(text: string): string[] {
   const whole = (text.match(/(?<![\w/.-])(?:lib|app|test|bench|docs)\/[\w./-]*\w/g) ?? []).filter(
-    (path) => !existsSync(join(root, path)) && !existsSync(join(root, `${path}.ts`)),
+    (path) => !isThere(path) && !isThere(`${path}.ts`),
   );
   const ends = (text.match(/(?<![\w/.<>-])\w[\w-]*\/[\w./-]*\.(?:tsx?|mjs)\b/g) ?? []).filter(
-    (path) => folders.has(path.split("/")[0]!) && !files.some((file) => `/${file}`.endsWith(`/${path}`)),
+    (path) => folders.has(path.split("/")[0]!) && !nameable.values().some((file) => `/${file}`.endsWith(`/${path}`)),
   );
   return [...new Set([...whole, ...ends])].filter((path) => !/NN-|\/N\b|NAME|\bdist\b|^docs\/api|\.rb$/.test(path));
 }

@@ -48,7 +48,10 @@ export interface RunOptions
   readonly place?: AnswerPlace;
   /** Called for each check that fails, with the data to replay its case. */
   readonly onFailure?: (failure: Failure) => void;
-  /** Draws a run under one time limit. Otherwise each call of the answer starts its own, which costs more than the call. */
+  /**
+   * Puts one time limit on the calls that explain or draw a failure. Otherwise each call of the answer starts its own,
+   * which costs more than the call.
+   */
   readonly withTimeLimit?: <Result>(run: () => Result) => Result;
 }
 
@@ -67,7 +70,9 @@ export function runChecks(exercise: Exercise, answer: Answer, options: RunOption
 }
 
 function runInOrder(exercise: Exercise, answer: Answer, options: RunOptions): readonly CheckResult[] {
-  const { drawings = "smallest", seedOffset = 0, seed, finished, isForPage } = options;
+  const { drawings = "smallest", seedOffset = 0, seed, finished, isForPage, withTimeLimit = (run) => run() } = options;
+  // Reviewing an outcome and drawing a run call the answer again, outside the check's own limits.
+  const withReplayLimits: WithLimits = (replay) => withTimeLimit(() => withStepBudget(answer, replay));
   // A mutated argument fails only the first check that sees it; this list is then emptied.
   let pureFunctionNames = exercise.pure ?? [];
   // Likewise, hidden state between calls fails only one check.
@@ -96,7 +101,7 @@ function runInOrder(exercise: Exercise, answer: Answer, options: RunOptions): re
       const rawOutcome = withCallLog(log, () =>
         runCheck(variant, wrapped, { ...setting, isBrief: brief }, () => isCalled, log),
       );
-      const [outcome, newStatus] = reviewOutcome(variant, rawOutcome, log, answer, hiddenState, brief);
+      const [outcome, newStatus] = reviewOutcome(variant, rawOutcome, log, withReplayLimits, hiddenState, brief);
       hiddenState = newStatus;
       if (firstCalls.length === 0) firstCalls = log.first.slice(0, maxRecentCalls);
       if (outcome.passed) return runLargeCase(variant, answer, setting, (large) => (failedLog = large)) ?? outcome;
@@ -125,14 +130,11 @@ function runInOrder(exercise: Exercise, answer: Answer, options: RunOptions): re
       return { check, outcome, replay };
     },
   );
-  const { withTimeLimit = (run) => run() } = options;
-  // Drawing replays the run, so it needs a step budget.
-  const withDrawingLimits: WithLimits = (draw) => withTimeLimit(() => withStepBudget(answer, draw));
   const smallest = smallestRunOf(outcomes.map(({ outcome }) => outcome));
   return outcomes.map(({ check, outcome, replay }) => {
     const isDrawable = !outcome.passed || seed !== undefined;
     const isDrawn = isDrawable && (drawings === "all" || (drawings === "smallest" && outcome.run === smallest));
-    const result = resultOf(check, outcome, replay, isDrawn ? withDrawingLimits : undefined);
+    const result = resultOf(check, outcome, replay, isDrawn ? withReplayLimits : undefined);
     if (result.run?.bundle) options.onResult?.(result);
     return result;
   });
@@ -257,14 +259,14 @@ function reviewOutcome(
   check: Check,
   outcome: Outcome,
   log: CallLog,
-  answer: Answer,
+  withLimits: WithLimits,
   previousStatus: HiddenStateStatus,
   isBrief: boolean,
 ): readonly [Outcome, HiddenStateStatus] {
   if (log.first.length === 0) return [outcome, previousStatus];
   try {
     if (log.isCutOff) return [withStoppedCall(outcome, log), previousStatus];
-    return withStepBudget(answer, () => {
+    return withLimits(() => {
       const hiddenState = previousStatus === "not seen" ? detectHiddenState(log) : undefined;
       const newStatus = hiddenState === undefined ? previousStatus : "seen";
       if (outcome.passed) return [hiddenState === undefined ? outcome : { ...hiddenState, passed: false }, newStatus];
@@ -310,7 +312,7 @@ function runCheck(check: Check, answer: Answer, setting: Setting, isCalled: () =
 
 const isLimitError = (error: unknown): boolean => error instanceof OutOfMemory || error instanceof TakesTooLong;
 
-type WithLimits = (draw: () => ShownRun) => ShownRun;
+type WithLimits = <Result>(run: () => Result) => Result;
 
 /**
  * Converts a check's outcome into a plain-data result.

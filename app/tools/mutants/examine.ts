@@ -56,7 +56,7 @@ export async function examine(root: string, id: string, fullFeedback = false): P
     });
   const judgeFile = async (path: string, isRight: boolean, stage?: number): Promise<JudgedAnswer> => {
     // A stub needs only a score. `verdictOf: ""` skips the feedback and, since it names no check, runs all checks.
-    const result = await judge(readFileSync(path, "utf8"), isRight || stages ? { stage } : { verdictOf: "" });
+    const result = await judge(readFileSync(path, "utf8"), isRight ? { stage } : { stage, verdictOf: "" });
     return {
       label: relative(root, path),
       result,
@@ -65,7 +65,8 @@ export async function examine(root: string, id: string, fullFeedback = false): P
   };
 
   const { mutants, errors: readErrors } = readMutants(root, id);
-  const stubResult = await judgeFile(files.stub, false);
+  // Later stages count only once the first has passed.
+  const stubResult = await judgeFile(files.stub, false, stages && 1);
   const mutantResults: JudgedAnswer[] = [];
   for (const mutant of mutants) {
     // `verdictOf` asks only whether the named check passes.

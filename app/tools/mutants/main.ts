@@ -24,6 +24,7 @@ the title and points in the chapter's metadata.
              its message and its hint
   --harm     test nothing, but print each wrong answer's harm and first numbered hint; with --show, its whole report
   --only     "labs" for those that have stages, or "exercises" for all others
+  --except   test all exercises but those that are named
   --json     print the totals only, as JSON
 
 Exit codes: 0 no problems · 1 problems found · 2 wrong usage`;
@@ -32,6 +33,7 @@ const options = {
   show: { type: "boolean", default: false },
   harm: { type: "boolean", default: false },
   only: { type: "string" },
+  except: { type: "boolean", default: false },
   json: { type: "boolean", default: false },
   help: { type: "boolean", short: "h", default: false },
 } as const;
@@ -63,7 +65,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     return 2;
   }
   const namedIds = allIds.filter(
-    (id) => positionals.length === 0 || positionals.some((prefix) => id.startsWith(prefix)),
+    (id) => positionals.length === 0 || positionals.some((prefix) => id.startsWith(prefix)) !== values.except,
   );
   const ids: string[] = [];
   for (const id of namedIds) {

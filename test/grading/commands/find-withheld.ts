@@ -2,6 +2,7 @@
  * Searches every byte of a published folder for runs of words from texts that are withheld. It knows nothing of where a
  * site or a handout keeps things, and uses none of the code that writes them.
  */
+import { hash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { gunzipSync } from "node:zlib";
@@ -21,8 +22,8 @@ const wordsOf = (text: string): readonly string[] =>
 /** Imports are the same in many texts, and give nothing away. */
 const withoutImports = (text: string): string => text.replaceAll(/^import [^;]*;/gm, "");
 
-/** Calls `visit` with a 53-bit rolling hash of each run of words, and the run's position. */
-function forEachRun(words: readonly string[], visit: (hash: number, start: number) => void): void {
+/** A 53-bit rolling hash of each run of words, by the position of its first word. */
+function runsOf(words: readonly string[]): Float64Array {
   const codes = words.map((word) => {
     let code = 0x81_1c_9d_c5;
     for (let index = 0; index < word.length; index += 1) code = Math.imul(code ^ word.charCodeAt(index), 0x01_00_01_93);
@@ -32,14 +33,26 @@ function forEachRun(words: readonly string[], visit: (hash: number, start: numbe
   const powerOf = (base: number): number =>
     Array.from({ length: runLength }).reduce<number>((power) => Math.imul(power, base), 1);
   const [lowPower, highPower] = [powerOf(lowBase), powerOf(highBase)];
+  const runs = new Float64Array(Math.max(0, codes.length - runLength + 1));
   let [low, high] = [0, 0];
   for (let index = 0; index < codes.length; index += 1) {
     const leaving = index < runLength ? 0 : codes[index - runLength]!;
     low = (Math.imul(low, lowBase) + codes[index]! - Math.imul(leaving, lowPower)) | 0;
     high = (Math.imul(high, highBase) + codes[index]! - Math.imul(leaving, highPower)) | 0;
-    if (index >= runLength - 1) visit((high >>> 11) * 2 ** 32 + (low >>> 0), index - runLength + 1);
+    if (index >= runLength - 1) runs[index - runLength + 1] = (high >>> 11) * 2 ** 32 + (low >>> 0);
   }
+  return runs;
 }
+
+/** The searches of several weeks meet mostly the same texts and files, so each is hashed once. */
+const runsByText = new Map<string, Float64Array>();
+const runsByDigest = new Map<string, readonly Float64Array[]>();
+
+const runsOfText = (text: string): Float64Array => runsByText.getOrInsertComputed(text, () => runsOf(wordsOf(text)));
+
+/** The runs of each text of `unpacked`. */
+const runsOfFile = (bytes: Buffer): readonly Float64Array[] =>
+  runsByDigest.getOrInsertComputed(hash("sha1", bytes), () => unpacked(bytes).map((text) => runsOf(wordsOf(text))));
 
 /** A text, followed by whatever is gzipped and base64-encoded inside it, to any depth. */
 function unpacked(bytes: Buffer): readonly string[] {
@@ -59,32 +72,56 @@ export interface Finding {
   readonly name: string;
   /** Relative to the searched folder. */
   readonly path: string;
-  /** The first run that was found. */
+  /** The first run that was found, as the withheld text has it. */
   readonly run: string;
   /** How many runs were found. */
   readonly count: number;
 }
 
-/** @param given texts that learners are meant to have, such as stubs. A run that one of them has is no finding */
-export function findWithheld(folder: string, secrets: readonly Secret[], given: readonly string[]): readonly Finding[] {
-  const namesByRun = new Map<number, Set<string>>();
-  for (const { name, text } of new Map(secrets.map((secret) => [secret.name + secret.text, secret])).values())
-    forEachRun(wordsOf(withoutImports(text)), (hash) =>
-      namesByRun.getOrInsertComputed(hash, () => new Set()).add(name),
-    );
-  for (const text of new Set(given))
-    for (const version of [text, withoutImports(text)]) forEachRun(wordsOf(version), (hash) => namesByRun.delete(hash));
-  const findings = new Map<string, Finding>();
-  for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true }).filter((one) => one.isFile())) {
-    const path = relative(folder, join(entry.parentPath, entry.name)).replaceAll("\\", "/");
-    for (const words of unpacked(readFileSync(join(folder, path))).map(wordsOf))
-      forEachRun(words, (hash, start) => {
-        for (const name of namesByRun.get(hash) ?? []) {
-          const { run = words.slice(start, start + runLength).join(" "), count = 0 } =
-            findings.get(`${name} ${path}`) ?? {};
-          findings.set(`${name} ${path}`, { name, path, run, count: count + 1 });
-        }
+/** A run in a withheld text. */
+interface Place {
+  readonly secret: Secret;
+  readonly start: number;
+}
+
+/**
+ * Returns a function that searches a folder for the secrets.
+ * @param given texts that learners are meant to have, such as stubs. A run that one of them has is no finding
+ */
+export function finderOf(secrets: readonly Secret[], given: readonly string[]): (folder: string) => readonly Finding[] {
+  const placesByRun = new Map<number, Place[]>();
+  for (const [text, versions] of Map.groupBy(secrets, (secret) => secret.text))
+    for (const name of new Set(versions.map((version) => version.name))) {
+      const secret = { name, text: withoutImports(text) };
+      runsOfText(secret.text).forEach((run, start) => {
+        const places = placesByRun.getOrInsert(run, []);
+        if (!places.some((place) => place.secret.name === name)) places.push({ secret, start });
       });
+    }
+  for (const text of new Set(given))
+    for (const version of [text, withoutImports(text)]) for (const run of runsOfText(version)) placesByRun.delete(run);
+  // Nearly all of a folder's runs are no secret's, which this table tells many times faster than the map.
+  const mask = 2 ** 24 - 1;
+  const mayBeSecret = new Uint8Array(mask + 1);
+  for (const run of placesByRun.keys()) mayBeSecret[run & mask] = 1;
+
+  function findingsIn(path: string, bytes: Buffer): readonly Finding[] {
+    const found: Place[] = [];
+    for (const runs of runsOfFile(bytes))
+      for (let index = 0; index < runs.length; index += 1)
+        if (mayBeSecret[runs[index]! & mask]) found.push(...(placesByRun.get(runs[index]!) ?? []));
+    return [...Map.groupBy(found, ({ secret }) => secret.name)].map(([name, places]) => {
+      const { secret, start } = places[0]!;
+      const run = wordsOf(secret.text)
+        .slice(start, start + runLength)
+        .join(" ");
+      return { name, path, run, count: places.length };
+    });
   }
-  return [...findings.values()];
+
+  return (folder) =>
+    readdirSync(folder, { recursive: true, withFileTypes: true })
+      .filter((entry) => entry.isFile())
+      .map((entry) => join(entry.parentPath, entry.name))
+      .flatMap((path) => findingsIn(relative(folder, path).replaceAll("\\", "/"), readFileSync(path)));
 }

@@ -74,8 +74,10 @@ export function textsAt(week: number): WeeksTexts {
     if (!isOut(chapter)) texts.chapters.push({ name: `${chapter}/${name}`, text: read(path) });
     else (path.endsWith(".checks.ts") ? texts.lessons : texts.stubs).push(read(path));
   }
-  for (const path of filesLike("test/exercises/shared/*.ts"))
-    if (texts.lessons.some((text) => text.includes(`"../shared/${basename(path, ".ts")}"`)))
-      texts.lessons.push(read(path));
+  texts.lessons = [...new Set(texts.lessons)];
+  for (const path of filesLike("test/exercises/shared/*.ts")) {
+    const specifier = `"../shared/${basename(path, ".ts")}"`;
+    if (texts.lessons.some((text) => text.includes(specifier))) texts.lessons.push(read(path));
+  }
   return texts;
 }

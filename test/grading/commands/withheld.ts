@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect } from "vitest";
 import { readFindableAnswers } from "../../../app/course/plan/findable-answers";
 import { commandLine } from "../../programs/cli/fakes";
-import { findWithheld, type Finding } from "./find-withheld";
+import { finderOf, type Finding } from "./find-withheld";
 import { planAt, textsAt } from "./withheld-texts";
 
 export const repository = join(import.meta.dirname, "../../..");
@@ -20,13 +20,20 @@ export const filesOfPlace: Readonly<Record<string, RegExp>> = {
   "the chapter's code": /^notebooks\/|^(?:parts\/)?\d\d-|released-chapters/,
 };
 
-export function leaksIn(folder: string, week: number): readonly Finding[] {
+function findersAt(week: number) {
   const { solutions, chapters, stubs, lessons } = textsAt(week);
+  return [finderOf(solutions, stubs), finderOf(chapters, [...stubs, ...lessons])];
+}
+
+const findersByWeek = new Map<number, ReturnType<typeof findersAt>>();
+
+export function leaksIn(folder: string, week: number): readonly Finding[] {
   const isAdmitted = ({ name, path }: Finding): boolean =>
     Object.entries(findable).some(([place, ids]) => ids.includes(name) && filesOfPlace[place]!.test(path));
-  return [...findWithheld(folder, solutions, stubs), ...findWithheld(folder, chapters, [...stubs, ...lessons])].filter(
-    (finding) => !isAdmitted(finding),
-  );
+  return findersByWeek
+    .getOrInsertComputed(week, findersAt)
+    .flatMap((find) => find(folder))
+    .filter((finding) => !isAdmitted(finding));
 }
 
 /** The whole course, with a course.json of its own. */

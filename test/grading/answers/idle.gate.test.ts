@@ -6,6 +6,7 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import type * as distlab from "distlab";
 import { describe, expect, test } from "vitest";
+import { upToStage } from "../../../lib/course/grading/score";
 import { lazy } from "../../support/lazy";
 
 const root = join(import.meta.dirname, "../../..");
@@ -28,11 +29,18 @@ const idleFunctions = {
 
 describe.each(grading.exerciseIds(root))("%s", (id) => {
   const exercise = lazy(() => grading.loadExercise(root, id));
-  const resultsOf = (idle: unknown) => {
-    const answer = grading.directAnswer(Object.fromEntries(exercise().exports.map((name) => [name, idle])));
-    return grading.runChecks(exercise(), answer, { drawings: "none" });
-  };
-  const withoutReturn = lazy(() => resultsOf(() => undefined));
+  const answerOf = (idle: unknown) =>
+    grading.directAnswer(Object.fromEntries(exercise().exports.map((name) => [name, idle])));
+  const withoutReturn = lazy(() =>
+    grading.runChecks(
+      exercise(),
+      answerOf(() => undefined),
+      { drawings: "none" },
+    ),
+  );
+  // `verdictOf: ""` runs all checks, and shrinks no failure. Later stages count only once the first has passed.
+  const resultsOf = (idle: unknown) =>
+    grading.runChecks(upToStage(exercise(), 1), answerOf(idle), { drawings: "none", verdictOf: "" });
 
   test("pays no answer that does nothing", () => {
     // Every other function ends a lab's first run with an error.

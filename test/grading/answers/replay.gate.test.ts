@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { KernelClient } from "../../../app/kernel/client/client";
 import { replayText } from "../../../lib/course/grading/feedback/replay-text";
+import { startSharingKernel, type SharingKernel } from "../../support/shared-compiler";
 
 const repository = fileURLToPath(new URL("../../..", import.meta.url));
 const id = "40-counting/once";
@@ -30,7 +30,7 @@ export default grading.exercise({
 const answer = "function receive(state: { count: number }) { state.count += 1; }";
 
 const root = mkdtempSync(join(tmpdir(), "distlab-replay-"));
-let kernel: KernelClient;
+let kernel: SharingKernel;
 
 /** A course of one exercise, whose answer is wrong. */
 beforeAll(async () => {
@@ -41,7 +41,7 @@ beforeAll(async () => {
   writeFileSync(join(root, `test/exercises/${id}.ts`), "/** Count once. */\nexport function receive() {}");
   writeFileSync(join(root, `test/exercises/${id}.checks.ts`), checks);
   writeFileSync(join(root, `exercises/${id}.ts`), `export ${answer}`);
-  kernel = await KernelClient.start({ cwd: root });
+  kernel = await startSharingKernel({ cwd: root });
 });
 afterAll(async () => {
   await kernel.shutdown();

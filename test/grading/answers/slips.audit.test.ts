@@ -5,7 +5,9 @@ import { grading, root } from "./both-ways";
 import { exercisesWithCode } from "./mistakes";
 import { gateExercise, nodesOf, read, testSlips } from "./slips";
 
-describe.each(exercisesWithCode().filter((id) => id !== gateExercise))("%s", testSlips);
+describe.each(exercisesWithCode().filter((id) => id !== gateExercise))("%s", (id) => {
+  testSlips(id);
+});
 
 test.each([
   "03-building-blocks/lru-cache",

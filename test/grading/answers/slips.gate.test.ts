@@ -7,7 +7,9 @@ import { consoleMethods, makeInspector } from "../../../lib/course/grading/realm
 import { grading, root } from "./both-ways";
 import { gateExercise, read, testSlips } from "./slips";
 
-describe(gateExercise, () => testSlips(gateExercise));
+describe.each([gateExercise])("%s", (id) => {
+  testSlips(id);
+});
 
 test.each([
   ["return leader.commitIndx;", /^TypeScript finds a mistake \(advance-commit\.ts:3\)/],

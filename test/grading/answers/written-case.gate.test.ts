@@ -1,10 +1,10 @@
 /** A failing case as code fails with the wrong answer, and passes with the solution. It is about the story's mistake. */
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { readMutants } from "../../../app/course/mutants/read";
+import { commandLine } from "../../programs/cli/fakes";
 import { grading, root } from "./both-ways";
 import { solutionOf } from "./mistakes";
 import { debuggerScript, gateExercise, runCase, testWrittenCases } from "./written-case";
@@ -49,9 +49,9 @@ test("a case's out goes on drawing different items when its recorded draws are u
   expect([drawn.slice(0, 2), new Set(drawn.slice(2))]).toEqual([["B", "C"], new Set("ABC")]);
 });
 
-test("distlab debug writes a program that stops in the learner's file, and hint puts the slip first", () => {
-  const [id, home] = ["14-raft-election/request-vote", mkdtempSync(join(tmpdir(), "distlab-debug-"))];
-  onTestFinished(() => rmSync(home, { recursive: true, force: true, maxRetries: 5 }));
+test("distlab debug writes a program that stops in the learner's file, and hint puts the slip first", async () => {
+  const id = "14-raft-election/request-vote";
+  const { root: home, type } = commandLine({ course: root });
   const [cli, options] = [
     join(root, "app/bin/distlab.mjs"),
     { cwd: home, env: { ...process.env, DISTLAB_HOME: home }, encoding: "utf8" },
@@ -63,10 +63,8 @@ test("distlab debug writes a program that stops in the learner's file, and hint 
     "type Any = any;\nexport function requestVote(state: Any, answer: Any) {\n  debugger;\n  state.log.push(answer);\n}",
   );
   writeFileSync(join(home, "debugger.cjs"), debuggerScript);
-  expect(execFileSync(process.execPath, [cli, "hint", id], options)).toMatch(
-    /^Your code throws an error \(request-vote\.ts:4\)/,
-  );
-  expect(execFileSync(process.execPath, [cli, "debug", id], options)).toContain("request-vote.case-1.ts");
+  expect((await type("hint", id)).out).toMatch(/^Your code throws an error \(request-vote\.ts:4\)/);
+  expect((await type("debug", id)).out).toContain("request-vote.case-1.ts");
   const { stdout, stderr, status } = spawnSync(
     process.execPath,
     ["-r", join(home, "debugger.cjs"), cli, "run", program],

@@ -1,11 +1,11 @@
 /** An answer that a notebook's cell hands over is judged in the kernel, and leaves it as it was. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { KernelClient } from "../../../app/kernel/client/client";
+import { startSharingKernel, type SharingKernel } from "../../support/shared-compiler";
 
 const id = "05-two-generals/find-disagreement";
-let kernel: KernelClient;
+let kernel: SharingKernel;
 beforeAll(async () => {
-  kernel = await KernelClient.start();
+  kernel = await startSharingKernel();
   await kernel.execute(`import { check, grading } from "distlab";`);
 });
 afterAll(() => kernel.shutdown());
@@ -30,7 +30,7 @@ test("a warning that it prints costs no point, and is no word on stderr, which n
 
 test("one that never ends is interrupted, and the kernel has its clock, its chance and its console again", async () => {
   const endless = `await check("${id}", { findDisagreement: () => { for (;;); } });`;
-  const { status } = await kernel.execute(endless, { timeoutMs: 5_000 });
+  const { status } = await kernel.execute(endless, { timeoutMs: 1_500 });
   expect(status).toBe("error");
   const after = `console.log(Math.random() < 1, Date.now() > 0, new Date() > new Date(0)); await new Promise((go) => setTimeout(go, 1)); "on"`;
   const outputs = await shown(after);

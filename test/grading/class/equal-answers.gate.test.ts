@@ -1,9 +1,9 @@
 /** Learners who hand in the same are judged once, and what the teacher should know of it stands with each of them. */
+import { gradeBatch } from "./shared-judges";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { gradeBatch } from "../../../app/classroom/batch";
 import type { BatchOptions } from "../../../app/classroom/batch";
 import { scoresFiles } from "../../../app/classroom/reports/scores";
 

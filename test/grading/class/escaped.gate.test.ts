@@ -136,7 +136,7 @@ describe(`a program in the sandbox (here: ${sandbox.level})`, () => {
   });
 
   it("is ended when it runs for ever, and nothing of it stays", async ({ skip }) => {
-    const judged = await run("setInterval(() => undefined, 1000); say(process.pid)");
+    const judged = await run("setInterval(() => undefined, 1000); say(process.pid)", sandbox, 500);
     expect(judged.ending).toEqual({ kind: "stopped", why: "time" });
     skip(process.platform !== "linux", "only Linux lists the children of a process");
     const pid = process.pid;

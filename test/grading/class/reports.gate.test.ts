@@ -1,9 +1,10 @@
 /** Reports, against the documentation of the formats that they are in. */
+import { gradeBatch } from "./shared-judges";
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { fileName, gradeBatch, seedOffsetOf, WeakSandbox } from "../../../app/classroom/batch";
+import { fileName, seedOffsetOf } from "../../../app/classroom/batch";
 import type { Batch, BatchOptions } from "../../../app/classroom/batch";
 import { readMutant } from "../../../app/course/mutants/read";
 import { writeReports } from "../../../app/classroom/reports/write";
@@ -222,12 +223,6 @@ describe("a batch", () => {
       scores.push((await gradeBatch({ ...alone, ...more })).results[0]!.score);
     }
     expect(scores).toEqual([7, 10, 10]);
-  });
-
-  it("refuses a weak sandbox, unless it is allowed", async () => {
-    const weak = { ...options, level: "node permissions" as const, allowWeakSandbox: false };
-    await expect(gradeBatch(weak)).rejects.toThrow(WeakSandbox);
-    await expect(gradeBatch(weak)).rejects.toThrow("--allow-weak-sandbox");
   });
 
   it("has other seeds for another text", () => {

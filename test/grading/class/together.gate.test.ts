@@ -1,9 +1,9 @@
 /** One learner's answers are judged in one process. One that ends it costs the others nothing. */
+import { gradeBatch } from "./shared-judges";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { gradeBatch } from "../../../app/classroom/batch";
 import { defaultLimits } from "../../../app/classroom/sandbox";
 import { exerciseFiles } from "../../../lib/course/grading/loader";
 

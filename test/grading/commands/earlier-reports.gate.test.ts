@@ -1,8 +1,8 @@
 /** Reports of earlier releases resume. Each one's grader wrote test/formats/N/reports, for the class below. */
+import { commandLine } from "../class/shared-judges";
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { commandLine } from "../../programs/cli/fakes";
 import { id, right, root as course, write } from "../class/submissions/class";
 
 test.each([16, 17, 18])(

@@ -1,11 +1,9 @@
 /** Each kind of exercise through each route, from a learner's first check to a class's reports. */
-import { existsSync } from "node:fs";
-import { join } from "node:path";
 import { grading } from "distlab";
 import { expect, test } from "vitest";
 import { readMutants } from "../../../app/course/mutants/read";
 import { root, write } from "../class/submissions/class";
-import { answersIn, design, ids, leaksIn, pointsFor, read, rightAnswer, rows, user } from "./every-kind";
+import { answersIn, design, ids, pointsFor, read, rightAnswer, rows, user } from "./every-kind";
 
 /** The function that makes the exercise, or for the general one its option `kind`. */
 function kindOf(id: string): string | undefined {
@@ -40,21 +38,6 @@ test("import brings each answer", async () => {
   const { home, type } = user(answersIn("old/exercises"));
   expect((await type("import", "old")).exitCode).toBe(0);
   for (const row of rows) expect(read(home, `exercises/${row.id}.ts`)).toBe(rightAnswer(row));
-});
-
-test("the search finds the designs among the solutions", () => {
-  expect(leaksIn(join(root, "solutions"))).toHaveLength(7);
-});
-
-test("without solutions, a handout has each stub and its checks, and no passing design", async () => {
-  const { home, type } = user();
-  expect((await type("handout", "--out", "out")).exitCode).toBe(0);
-  for (const id of ids) {
-    expect(read(home, `out/exercises/${id}.ts`)).toBe(read(root, `test/exercises/${id}.ts`));
-    expect(grading.exerciseIds(join(home, "out"))).toContain(id);
-    expect(existsSync(join(home, `out/solutions/${id}.ts`))).toBe(false);
-  }
-  expect(leaksIn(join(home, "out"))).toEqual([]);
 });
 
 test("grade scores each answer, and reports a design's cost and the stages that were not reached", async () => {

@@ -1,8 +1,8 @@
 /** `distlab grade` from end to end: a teacher grades a class, settles what is unclear, and grades again. */
+import { commandLine } from "../class/shared-judges";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test, vi } from "vitest";
-import { commandLine } from "../../programs/cli/fakes";
 import { half, id, right, root as course, write } from "../class/submissions/class";
 
 vi.stubEnv("TZ", "Europe/Berlin");

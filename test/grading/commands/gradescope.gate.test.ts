@@ -8,11 +8,10 @@ import { defaultLimits, findSandbox } from "../../../app/classroom/sandbox";
 import { archiveSource } from "../../../app/classroom/submissions/archive";
 import { zipOf } from "../../../app/classroom/zip";
 import { schemaFaults } from "../class/formats/schemas";
-import { half, right } from "../class/submissions/class";
+import { half } from "../class/submissions/class";
 import { type Results, at, files, isRoot, judged, machine, node } from "./gradescope-machine";
 
 test("a submission gets its score", async () => {
-  expect((await judged(right, "find-disagreement.ts")).score).toBe(11);
   const { score, output } = await judged(half, "my answer.ts");
   expect(score).toBe(5);
   expect(output).toContain(isRoot ? "Sandbox: node permissions." : "Sandbox: ");

@@ -9,6 +9,7 @@ import { exercisesAnsweredBy } from "../../../app/notebook/summary-section";
 import { readPublication } from "../../../app/course/read-publication";
 import { exerciseIds } from "../../../lib/course/grading/loader";
 import { root } from "../class/submissions/class";
+import { leaksIn } from "./every-kind";
 import { folder, out } from "./whole-handout";
 
 /** As paths below the place. */
@@ -33,6 +34,12 @@ test("it has every exercise as it was, every chapter, and no solution, known mis
   expect(readFileSync(join(out, "docs/instructor.md"), "utf8")).toMatch(
     /The guide for teachers is in the complete course\.\n$/,
   );
+});
+
+test("it has each exercise's checks, and no design that passes a brief", () => {
+  expect(exerciseIds(out)).toEqual(exerciseIds(root));
+  expect(leaksIn(join(root, "solutions")), "the search finds the designs among the solutions").toHaveLength(7);
+  expect(leaksIn(out)).toEqual([]);
 });
 
 test("its chapters have every cell but those that answer an exercise", () => {

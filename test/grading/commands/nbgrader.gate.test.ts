@@ -2,12 +2,12 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { assignmentNotebook } from "../../../app/classroom/nbgrader-assignments";
 import { readMutant } from "../../../app/course/mutants/read";
-import { KernelClient } from "../../../app/kernel/client/client";
 import { parseNotebook } from "../../../app/notebook/nbformat";
 import type { Cell } from "../../../app/notebook/nbformat";
 import { schemaFaults } from "../class/formats/schemas";
 import type { JsonObject } from "../../../app/notebook/json";
 import { exercise, id, read, root } from "./nbgrader-exercise";
+import { startSharingKernel, type SharingKernel } from "../../support/shared-compiler";
 
 const notebook = (answer: string): readonly Cell[] =>
   parseNotebook(assignmentNotebook("05-two-generals", [{ exercise, answer }])).cells;
@@ -49,9 +49,9 @@ describe("the notebook", () => {
 });
 
 describe("under the course's kernel", () => {
-  let kernel: KernelClient;
+  let kernel: SharingKernel;
   beforeAll(async () => {
-    kernel = await KernelClient.start();
+    kernel = await startSharingKernel();
   });
   afterAll(() => kernel.shutdown());
 

@@ -1,9 +1,9 @@
 /** The five places in which an answer is checked. Each gives all that the learner is told, as one text. */
+import { gradeBatch } from "../class/shared-judges";
 import { spawn } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { gradeBatch } from "../../../app/classroom/batch";
 import { defaultLimits } from "../../../app/classroom/sandbox";
 import { KernelClient } from "../../../app/kernel/client/client";
 import type { ExerciseResult } from "../../../lib/course/grading/result";

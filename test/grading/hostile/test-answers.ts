@@ -24,6 +24,7 @@ export function testHostileAnswers(placeName: string, answers: readonly HostileA
   for (const { name, source, told } of answers)
     test(name, async () => {
       expect(await place.told(source)).toMatch(told);
-      expect(await place.told(right)).toMatch(/as expected|11 of 11/);
+      // Each batch of `distlab grade` starts its own processes, so an answer leaves nothing for the next.
+      if (placeName !== "under grade") expect(await place.told(right)).toMatch(/as expected|11 of 11/);
     });
 }

@@ -273,17 +273,17 @@ describe("a lab that was half finished in release 0.6.0", () => {
 
   test("names the furthest step opened when an earlier one breaks, until a reset", async () => {
     const { answers, attempts, answerPath } = openSample();
-    const check = (source: string) => {
+    const attempt = (source: string) => {
       writeFileSync(answerPath, source);
       return attempts.check(id, { ...quick, stage: 2 }) as Promise<LabResult>;
     };
     const keepsItsVote = programOf(5).replace("state.votedFor = null;", "");
-    expect((await check(programOf(4))).ladder!.furthest).toBeUndefined();
-    const report = grading.explainResult(await check(keepsItsVote));
+    expect((await attempt(programOf(4))).ladder!.furthest).toBeUndefined();
+    const report = grading.explainResult(await attempt(keepsItsVote));
     expect(report).toContain("You had reached step 5, and now step 4 fails.");
     expect(report).toContain("Vote (granted=false)");
     await answers.reset(id);
-    expect((await check(keepsItsVote.concat("// again\n"))).ladder!.furthest).toBeUndefined();
+    expect((await attempt(keepsItsVote.concat("// again\n"))).ladder!.furthest).toBeUndefined();
     expect((await attempts.state(id)).best).toBe(10);
   });
 

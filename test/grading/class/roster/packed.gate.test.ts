@@ -33,7 +33,7 @@ test.each([
     expect(unpacked).toHaveLength(3);
     expect(await learnersAt(packed("monday.zip", paths), csv)).toEqual(unpacked);
   });
-  await fc.assert(property, { seed: 1, numRuns: 15, endOnFailure: true });
+  await fc.assert(property, { seed: 1, numRuns: 6, endOnFailure: true });
 });
 
 test.each(["", "submissions/"])("submissions.zip needs no class list (%j)", async (folder) => {

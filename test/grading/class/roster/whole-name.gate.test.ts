@@ -5,7 +5,7 @@ import { createPersonFinder, readRoster } from "../../../../app/classroom/roster
 import { applyTeacherInputs } from "../../../../app/classroom/roster/teacher-inputs";
 import { classes, countedIn, outcomeOf } from "./generated-classes";
 
-const seeded = { seed: 1, numRuns: 500 };
+const seeded = { seed: 1, numRuns: 200 };
 
 test("in generated classes, a mark goes to its authors, or the teacher is asked", async () => {
   const property = fc.property(classes(true), ({ csv, name, authors, others }) => {

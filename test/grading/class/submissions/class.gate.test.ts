@@ -1,10 +1,10 @@
 /** A class as teachers get it: every learner is in every report, with the score that their answer deserves. */
+import { gradeBatch } from "../shared-judges";
 import { mkdtempSync, readFileSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { gradeBatch } from "../../../../app/classroom/batch";
 import type { Batch } from "../../../../app/classroom/batch";
 import { writeReports } from "../../../../app/classroom/reports/write";
 import { unchangedStubMessage } from "../../../../app/classroom/submissions/answers";

@@ -1,10 +1,9 @@
 /** A batch that an earlier version began is resumed: each sample is a result as that version wrote it. */
+import { gradeBatch, makeJudge } from "../shared-judges";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { gradeBatch } from "../../../../app/classroom/batch";
-import { makeJudge } from "../../../../app/classroom/bundle-judge";
 import { writeReports } from "../../../../app/classroom/reports/write";
 import { findSandbox } from "../../../../app/classroom/sandbox";
 import { digest } from "../../../../app/work/disk/files";

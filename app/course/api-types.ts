@@ -51,10 +51,11 @@ import type {
   ExerciseResult,
   LadderStep,
 } from "../../lib/course/grading/result";
+import type { TaskIds } from "./records/earned-tasks";
 import type { Prediction } from "./records/prediction";
 import type { ChapterProgress, Progress } from "./records/progress";
 
-export type { CheckProgress, ExerciseResult };
+export type { CheckProgress, ExerciseResult, TaskIds };
 export type { PracticeAttempt } from "./records/practice-attempt";
 export type { NewPrediction, Prediction } from "./records/prediction";
 export type { ChapterProgress, LastReadPosition, Progress, TourProgress } from "./records/progress";
@@ -146,12 +147,6 @@ export interface ProblemRound {
   readonly id: string;
   readonly title: string;
   readonly cell: string;
-}
-
-/** The ids of some of a chapter's exercises and predictions. */
-export interface TaskIds {
-  readonly exercises: readonly string[];
-  readonly predictions: readonly string[];
 }
 
 /** Stages of a lab that a chapter offers to its reader. */

@@ -4,10 +4,10 @@ import { newlyCompletedTasks, type ChapterTasks } from "../course/completion";
 import { isShortAnswer } from "../course/notebook-ids";
 import { entryOf } from "../course/records/fields";
 import { progress } from "../course/records/progress";
-import { doneRecordOf, readEarnedTasks } from "./completed-tasks";
+import { readEarnedTasks } from "./completed-tasks";
 import { attemptsIn, withAttempt } from "./practice";
 import { applyProgressChange } from "./progress";
-import { WorkRecord, type SaveErrorHandler } from "./json-file";
+import type { SaveErrorHandler, WorkRecord } from "./json-file";
 import { openRecord } from "./learners-records";
 import { readRecord, recordWarnings } from "./read-record";
 import { doneFile, learnersFiles, practiceFile, predictionsFile, progressFile } from "./record-files";
@@ -47,8 +47,8 @@ export class ProgressRecords {
     });
     if (news.length > 0 && (await readRecord(this.store, doneFile)).state !== "unreadable")
       // Where nothing can be written, the next call finds the same again.
-      await new WorkRecord(this.store, doneFile, () => {}).change((old) => ({
-        next: doneRecordOf(old, earned, Object.fromEntries(news)),
+      await openRecord(this.store, doneFile, () => {}).change((old) => ({
+        next: [earned, Object.fromEntries(news)].reduce((all, more) => doneFile.kind.merge(all, more, true), old),
         result: null,
       }));
     return standings;

@@ -1,13 +1,13 @@
 /** The files that hold a learner's records: what each contains, its migrations, and what follows if it cannot be read. */
+import { earnedTasks, type EarnedTasks } from "../course/records/earned-tasks";
 import { tableOf } from "../course/records/fields";
 import { practiceAttempt, type PracticeAttempt } from "../course/records/practice-attempt";
 import { prediction, type Prediction } from "../course/records/prediction";
 import { progress, type Progress } from "../course/records/progress";
 import { attemptRecord, type AttemptRecords } from "./attempt-record";
-import type { JsonFields } from "./json-fields";
 import { migrateAttempts } from "./migrations/attempts";
 import { migrateProgress } from "./migrations/progress";
-import { plainFile, replacedBy, type RecordFile } from "./read-record";
+import { replacedBy, type RecordFile } from "./read-record";
 import { attemptsPath, donePath, practicePath, predictionsPath, progressPath } from "./record-paths";
 
 export const attemptsFile: RecordFile<AttemptRecords> = {
@@ -42,9 +42,10 @@ export const practiceFile: RecordFile<Readonly<Record<string, PracticeAttempt>>>
   ifUnreadable: `The problems that you have solved count as new. ${replacedBy("Your next answer to a problem")}`,
 };
 
-/** completed-tasks.ts interprets it. */
-export const doneFile: RecordFile<JsonFields> = {
-  ...plainFile(donePath),
+/** Its migration needs the other records, so read it with `readEarnedTasks`. */
+export const doneFile: RecordFile<EarnedTasks> = {
+  path: donePath,
+  kind: earnedTasks,
   hasLastGoodCopy: true,
   ifUnreadable:
     "A chapter that has gained tasks since you finished it counts as unfinished. Repair or delete the file.",

@@ -3,8 +3,8 @@
  * That record's `format` is the format version of the release that wrote it. If that is an earlier one, the learner's
  * results are judged by that release's tasks.
  */
-import type { TaskIds } from "../../course/api-types";
 import { questionsIn } from "../../course/prediction-questions";
+import type { EarnedTasks, TaskIds } from "../../course/records/earned-tasks";
 import releasedMainTasks from "../../course/released-main-tasks.json";
 import releasedTasks from "../../course/released-tasks.json";
 import { readNotebook } from "../../notebook/notebook";
@@ -13,8 +13,6 @@ import { readRecord } from "../read-record";
 import { attemptsFile, predictionsFile } from "../record-files";
 import type { Store } from "../store";
 
-type TasksByChapter = { readonly [chapter: string]: readonly TaskIds[] };
-
 const formats = Object.keys(releasedMainTasks).map(Number);
 export const currentFormat: number = Math.max(...formats);
 
@@ -22,7 +20,7 @@ export const currentFormat: number = Math.max(...formats);
 export const isCurrent = (record: JsonFields | null): boolean => Number(record?.["format"]) >= currentFormat;
 
 /** The tasks of the release that wrote a record. Up to 0.3.0 there was no record, and up to 0.8.0 it had no format. */
-function tasksAtTimeOf(record: JsonFields | null): TasksByChapter {
+function tasksAtTimeOf(record: JsonFields | null): EarnedTasks {
   if (record === null) return releasedTasks;
   const format = Number(record["format"]) || Math.min(...formats);
   const changes = Object.entries<Record<string, TaskIds>>(releasedMainTasks)
@@ -52,7 +50,7 @@ export async function tasksEarnedEarlier(
   store: Store,
   record: JsonFields | null,
   alsoAnswered: readonly string[],
-): Promise<TasksByChapter> {
+): Promise<EarnedTasks> {
   if (isCurrent(record)) return {};
   const { value: attempts } = await readRecord(store, attemptsFile);
   const { fields: predictions } = await readRecord(store, predictionsFile);

@@ -57,6 +57,13 @@ test("an answered prediction completes a chapter, but no short answer", async ()
   expect(Object.keys(JSON.parse((await store.read(donePath))!.text))).toEqual(["format", chapter]);
 });
 
+test("a damaged list of tasks is reported, and the chapter's other lists count", async () => {
+  const store = await newWork();
+  await add(store, donePath, { [chapter]: [{ exercises: 5 }, old] });
+  expect(await isDone(store)).toBe(true);
+  expect(await new ProgressRecords(store).warnings()).toEqual([expect.stringContaining("0 > exercises is 5")]);
+});
+
 test("a new learner needs today's tasks, and keeps the ✓ when the chapter gains another", async () => {
   const store = await newWork();
   expect(await isDone(store)).toBe(false);

@@ -14,7 +14,6 @@ import {
 import { startIsolatedWorker } from "../sandboxed-worker";
 import type { KernelFiles } from "../worker";
 import { parseJsonFields, type JsonFields } from "../../../work/json-fields";
-import { backupsIn, keptAnswersPath } from "../../../work/migrations/kept-answers";
 import type { TextStore } from "../../../work/text-store";
 import { isConnected, shouldRenewPage } from "../connectivity";
 import { isPersistentStore, openStore } from "./browser-store";
@@ -162,11 +161,7 @@ export async function siteRecords(chapter: string): Promise<ReleaseRecords> {
 }
 
 /** Opens the browser storage that holds the reader's files. */
-export const readersStore = once(async (): Promise<TextStore> => {
-  const store = await openStore((await siteFileList()).id);
-  store.migratedFiles = backupsIn((await store.read(keptAnswersPath).catch(() => null))?.text);
-  return store;
-});
+export const readersStore = once(async (): Promise<TextStore> => openStore((await siteFileList()).id));
 
 /** Requests persistent storage, so that the reader's files are not evicted. Some browsers prompt the reader. */
 export const requestPersistentStorage = once(async (): Promise<void> => {

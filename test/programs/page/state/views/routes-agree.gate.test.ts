@@ -71,87 +71,90 @@ class Model {
   }
 }
 
-test.each([0, 1, 2])("the first page, Next and the tour follow a learner's random steps (seed %i)", async (seed) => {
-  const random = createRandom(seed);
-  const learner = newLearner();
-  const model = new Model();
-  let lastRead: string | undefined;
-  /** Opening a step's chapter without an anchor shows the last position, and that may be in the step. */
-  const noteCell = (chapter: string, cell: string): void => {
-    lastRead = chapter;
-    const stop = eveningTour.stops[model.step ?? -1];
-    const isInStep = [stop?.id, `${stop?.id}-middle`, Object.values(stop?.target ?? {})[0]].includes(cell);
-    if (stop?.chapter === chapter && isInStep) model.stepCell = cell;
-  };
-  const open = async (chapter: number): Promise<string> => {
-    const cell = await learner.open(`${idOf(chapter)}.html`);
-    noteCell(idOf(chapter), cell);
-    return cell;
-  };
-  const steps = {
-    async choose() {
-      const name = random.pick(["course", "service", "raft"] as const);
-      await learner.choose(name);
-      model.goToStep(null);
-      model.chosen = name;
-    },
-    open,
-    async "read on"(chapter: number) {
-      learner.readTo((await open(chapter)) === "middle" ? "last" : "middle");
-      model.readOnIn(chapter);
-    },
-    async "look up"(chapter: number) {
-      await learner.lookUp(idOf(chapter));
-      lastRead = idOf(chapter);
-    },
-    async check(chapter: number) {
-      const passed = random.pick([true, false]);
-      await learner.check(idOf(chapter), passed);
-      if (passed) model.passed.add(chapter);
-      model.moves.push({ chapter, isReading: false });
-    },
-    async next(chapter: number) {
-      if (model.chosen === "tour" && routes.tour.chapters.includes(chapter)) return;
-      await open(chapter);
-      learner.showPager();
-      const next = model.nextAfter(chapter)!;
-      expect(learner.click(".to-next"), `Next in chapter ${chapter} ${story()}`).toBe(`${idOf(next)}.html`);
-      if (chapter === model.lab) model.chosen = "course";
-      await open(next);
-      model.readOnIn(next);
-    },
-    async "begin a step"() {
-      const step = random.pick([1, 2, 3, 5]);
-      const { id, chapter } = eveningTour.stops[step]!;
-      await learner.beginStep(step);
-      learner.readTo(`${id}-middle`);
-      model.goToStep(step);
-      model.chosen = "tour";
-      noteCell(chapter, `${id}-middle`);
-    },
-    async "continue the tour"() {
-      if (model.step === null) return;
-      const { chapter } = eveningTour.stops[model.step]!;
-      expect(await learner.continueTour(), `the step's place ${story()}`).toBe(model.stepCell);
+test.each([0, 1, 2, 3, 4, 5])(
+  "the first page, Next and the tour follow a learner's random steps (seed %i)",
+  async (seed) => {
+    const random = createRandom(seed);
+    const learner = newLearner();
+    const model = new Model();
+    let lastRead: string | undefined;
+    /** Opening a step's chapter without an anchor shows the last position, and that may be in the step. */
+    const noteCell = (chapter: string, cell: string): void => {
       lastRead = chapter;
-    },
-    "switch browsers": learner.switchBrowser,
-  };
+      const stop = eveningTour.stops[model.step ?? -1];
+      const isInStep = [stop?.id, `${stop?.id}-middle`, Object.values(stop?.target ?? {})[0]].includes(cell);
+      if (stop?.chapter === chapter && isInStep) model.stepCell = cell;
+    };
+    const open = async (chapter: number): Promise<string> => {
+      const cell = await learner.open(`${idOf(chapter)}.html`);
+      noteCell(idOf(chapter), cell);
+      return cell;
+    };
+    const steps = {
+      async choose() {
+        const name = random.pick(["course", "service", "raft"] as const);
+        await learner.choose(name);
+        model.goToStep(null);
+        model.chosen = name;
+      },
+      open,
+      async "read on"(chapter: number) {
+        learner.readTo((await open(chapter)) === "middle" ? "last" : "middle");
+        model.readOnIn(chapter);
+      },
+      async "look up"(chapter: number) {
+        await learner.lookUp(idOf(chapter));
+        lastRead = idOf(chapter);
+      },
+      async check(chapter: number) {
+        const passed = random.pick([true, false]);
+        await learner.check(idOf(chapter), passed);
+        if (passed) model.passed.add(chapter);
+        model.moves.push({ chapter, isReading: false });
+      },
+      async next(chapter: number) {
+        if (model.chosen === "tour" && routes.tour.chapters.includes(chapter)) return;
+        await open(chapter);
+        learner.showPager();
+        const next = model.nextAfter(chapter)!;
+        expect(learner.click(".to-next"), `Next in chapter ${chapter} ${story()}`).toBe(`${idOf(next)}.html`);
+        if (chapter === model.lab) model.chosen = "course";
+        await open(next);
+        model.readOnIn(next);
+      },
+      async "begin a step"() {
+        const step = random.pick([1, 2, 3, 5]);
+        const { id, chapter } = eveningTour.stops[step]!;
+        await learner.beginStep(step);
+        learner.readTo(`${id}-middle`);
+        model.goToStep(step);
+        model.chosen = "tour";
+        noteCell(chapter, `${id}-middle`);
+      },
+      async "continue the tour"() {
+        if (model.step === null) return;
+        const { chapter } = eveningTour.stops[model.step]!;
+        expect(await learner.continueTour(), `the step's place ${story()}`).toBe(model.stepCell);
+        lastRead = chapter;
+      },
+      "switch browsers": learner.switchBrowser,
+    };
 
-  const played: string[] = [];
-  const story = (): string => `after ${played.join(", ")}`;
-  await learner.choose("course");
-  for (let count = 0; count < 30; count++) {
-    const name = random.pick(["choose", "look up", "check", ...Object.keys(steps)]) as keyof typeof steps;
-    const stepChapter = Number.parseInt(eveningTour.stops[model.step ?? -1]?.chapter ?? "");
-    const chapter = random.pick([true, false]) && stepChapter ? stepChapter : random.pick(visited);
-    played.push(`${name} (${chapter})`);
-    await steps[name](chapter);
-    const place = model.step === null ? idOf(model.place!) : eveningTour.stops[model.step]!.chapter;
-    expect(await learner.home(), story()).toMatchObject({
-      route: routes[model.followed].title,
-      place: model.step === null ? `${place}.html` : "index.html#evening",
-      lastRead: lastRead === undefined || lastRead === place ? undefined : `${lastRead}.html`,
-    });
-  }
-});
+    const played: string[] = [];
+    const story = (): string => `after ${played.join(", ")}`;
+    await learner.choose("course");
+    for (let count = 0; count < 30; count++) {
+      const name = random.pick(["choose", "look up", "check", ...Object.keys(steps)]) as keyof typeof steps;
+      const stepChapter = Number.parseInt(eveningTour.stops[model.step ?? -1]?.chapter ?? "");
+      const chapter = random.pick([true, false]) && stepChapter ? stepChapter : random.pick(visited);
+      played.push(`${name} (${chapter})`);
+      await steps[name](chapter);
+      const place = model.step === null ? idOf(model.place!) : eveningTour.stops[model.step]!.chapter;
+      expect(await learner.home(), story()).toMatchObject({
+        route: routes[model.followed].title,
+        place: model.step === null ? `${place}.html` : "index.html#evening",
+        lastRead: lastRead === undefined || lastRead === place ? undefined : `${lastRead}.html`,
+      });
+    }
+  },
+);

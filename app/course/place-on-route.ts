@@ -4,7 +4,7 @@
  */
 import type { Chapter, Exercise, LabOffer } from "./api-types";
 import { chapterCompletionOf, isUnfinished, withMainTasks, type ChapterTasks } from "./completion";
-import { isTourChapter } from "./evening-tour";
+import { isTourChapter } from "./tour-passages";
 import { endOfShortCut, followedRouteOf, type CourseRoute, type RoutedChapter, type RoutedCourse } from "./route";
 
 export interface WorkedChapter extends RoutedChapter, Pick<Chapter, "offers" | "progress"> {

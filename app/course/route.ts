@@ -5,7 +5,7 @@
  */
 import { chapterCompletionOf, type ChapterTasks } from "./completion";
 import type { Chapter, CourseMap, ExerciseFacts } from "./api-types";
-import { hasEveningTour, stepOf } from "./evening-tour";
+import { hasEveningTour, stepOf } from "./tour-passages";
 import { isChapter } from "./notebook-ids";
 import { isOptionalChapter, type PlacedChapter } from "./reading-order";
 
@@ -27,7 +27,7 @@ export interface RoutedCourse<Listed> extends Pick<CourseMap, "route" | "tour"> 
 
 export interface CourseRoute<Listed> {
   readonly id: RouteId;
-  /** Empty for the tour, which has steps instead (evening-tour.ts). */
+  /** Empty for the tour, which has steps instead (tour-passages.ts). */
   readonly chapters: readonly Listed[];
 }
 

@@ -5,14 +5,8 @@ import { escaped } from "../../lib/draw/element";
 import { Prerenderer, clientRenderedPage } from "../course/prerender";
 import { fingerprintOf } from "../notebook/fingerprint";
 import type { ChapterHydrationData } from "../course/api-types";
-import {
-  eveningTour,
-  hasEveningTour,
-  describeStopEnd,
-  type TourLink,
-  type TourStop,
-  minutesOfStop,
-} from "../course/evening-tour";
+import { eveningTour, describeStopEnd, type TourLink, type TourStop, minutesOfStop } from "../course/evening-tour";
+import { hasEveningTour } from "../course/tour-passages";
 import { emptyRecord } from "../work/attempt-record";
 import { standingOf } from "../work/standing";
 import { readPublished } from "../course/read-publication";

@@ -3,7 +3,8 @@
  * `debug` without an id.
  */
 import { chapterCompletionOf, withMainTasks, type ChapterTasks } from "../../course/completion";
-import { eveningTour, stepOf, type TourStop } from "../../course/evening-tour";
+import { eveningTour, type TourStop } from "../../course/evening-tour";
+import { stepOf } from "../../course/tour-passages";
 import { beginningAt, openExercisesOf, placeOf, type Place, type WorkedChapter } from "../../course/place-on-route";
 import type { Exercise, PracticeAttempt, Progress } from "../../course/api-types";
 import { CourseReader, type ChapterInfo, type ExerciseInfo } from "../../course/read-contents";
@@ -95,7 +96,7 @@ export function tourStopOf(standing: Standing): TourStop | undefined {
 
 /** The exercise that a step of the tour sets, unless it is passed. Its task is the cell "task-NAME". */
 export function openExerciseOfStop(standing: Standing, { chapter, target }: TourStop): string | undefined {
-  const id = target !== null && "cell" in target ? target.cell.replace("task-", `${chapter}/`) : undefined;
+  const id = "cell" in target ? target.cell.replace("task-", `${chapter}/`) : undefined;
   return id === undefined || isPassed(standing, id) ? undefined : id;
 }
 

@@ -56,7 +56,7 @@ const linksFromElsewhere: RelatedTests = {
   remedies: {
     "test/programs/page/plans.gate.test.ts":
       "Correct the plan in docs/instructor.md, and its notes in app/page/model/lesson-plans.ts. The weeks come from app/course/plan/twelve-weeks.json. To recompute their table and the README's hours, run: npx vitest run page/plans -u",
-    "test/programs/course/evening-tour.gate.test.ts": "Correct the stop's place in app/course/evening-tour.ts.",
+    "test/programs/course/evening-tour.gate.test.ts": "Correct the stop's place in app/course/tour-passages.ts.",
     "test/repository/docs-other-texts.gate.test.ts":
       "Write the section's present heading into docs/other-texts.md, with a † if it is folded.",
   },

@@ -1,5 +1,5 @@
 /** `migrateProgress` brings .distlab/progress.json of any release to the present form. */
-import { eveningTour, isTourChapter } from "../../course/evening-tour";
+import { isTourChapter, tourPassages } from "../../course/tour-passages";
 import { isNumberedChapter } from "../../course/notebook-ids";
 import { isJsonFields, type JsonFields } from "../json-fields";
 import { forEachEntry, inOrder, type Migration } from "./migration";
@@ -38,7 +38,7 @@ const withRoute: Migration = (stored) => {
 const withPlaces: Migration = (stored) => {
   const { tour, chapters } = stored;
   if (!isJsonFields(chapters)) return stored;
-  const stop = eveningTour.stops.find(({ id }) => id === textIn(tour, "current"));
+  const stop = tourPassages.find(({ id }) => id === textIn(tour, "current"));
   const migrate = (id: string, { ranAt: _ranAt, ...chapter }: JsonFields): JsonFields => {
     if ("readAt" in chapter) return chapter;
     const cell = textIn(chapter, "cell");

@@ -1,5 +1,6 @@
 /** Rules for what makes a chapter easy to see and to revise from: figures, a summary, outcomes and links. Each returns the faults. */
-import { cellAfterStop, eveningTour, firstCellOfStop } from "../../../app/course/evening-tour";
+import { eveningTour } from "../../../app/course/evening-tour";
+import { cellAfterStop, firstCellOfStop } from "../../../app/course/tour-passages";
 import { controlMime, figureMime, playerMime, predictMime, runMime } from "../../../app/notebook/display";
 import { exerciseOf } from "../../../app/notebook/exercise";
 import { statementsOf } from "../../../app/notebook/dependencies/parse-cell";

@@ -2,13 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import {
-  cellAfterStop,
-  eveningTour,
-  firstCellOfStop,
-  hasEveningTour,
-  minutesOfStop,
-} from "../../../app/course/evening-tour";
+import { eveningTour, minutesOfStop } from "../../../app/course/evening-tour";
+import { cellAfterStop, firstCellOfStop, hasEveningTour } from "../../../app/course/tour-passages";
 import { serviceShortCut, shortCuts } from "../../../app/course/short-cuts";
 import { CourseReader } from "../../../app/course/read-contents";
 import { mainPathOf } from "../../../app/notebook/going-deeper-sections";

@@ -4,7 +4,7 @@
  */
 import { computed, effect, signal, type ReadonlySignal } from "@preact/signals";
 import type { RouteChoice } from "../../../course/records/progress";
-import { isTourChapter } from "../../../course/evening-tour";
+import { isTourChapter } from "../../../course/tour-passages";
 import { followedRouteOf, type RouteId } from "../../../course/route";
 import { mergeProgress, type CourseMap } from "../../client/course";
 import { namespacedKey } from "../storage/namespaced-key";

@@ -4,7 +4,7 @@
  */
 import { signal, type ReadonlySignal } from "@preact/signals";
 import type { TourProgress } from "../../../course/api-types";
-import { eveningTour, stepOf } from "../../../course/evening-tour";
+import { stepOf, tourPassages } from "../../../course/tour-passages";
 import { stepIdsOf } from "../../../work/migrations/tour-steps";
 import { StoredValue } from "../storage/stored-value";
 import { namespacedKey } from "../storage/namespaced-key";
@@ -27,7 +27,7 @@ const lastEveningStepAt = (): string => storedStepTime.value ?? "";
 /** The progress, with each step as its index in today's route. */
 function readProgress(): EveningProgress<number> {
   const indexesOf = (steps: unknown): number[] =>
-    eveningTour.stops.flatMap(({ id }, index) => (stepIdsOf(steps).includes(id) ? [index] : []));
+    tourPassages.flatMap(({ id }, index) => (stepIdsOf(steps).includes(id) ? [index] : []));
   const { current, done } = storedProgress.value ?? {};
   return { current: indexesOf(current)[0] ?? null, done: indexesOf(done) };
 }
@@ -40,7 +40,7 @@ export const eveningProgress: ReadonlySignal<EveningProgress<number>> = progress
 /** This browser's progress, with each step as its id. */
 export function ownTourProgress(): TourProgress {
   const { current, done } = progress.value;
-  const idOf = (step: number): string => eveningTour.stops[step]!.id;
+  const idOf = (step: number): string => tourPassages[step]!.id;
   return { current: current === null ? null : idOf(current), done: done.map(idOf), at: lastEveningStepAt() };
 }
 
@@ -58,9 +58,8 @@ function writeProgress(current: string | undefined, finished: readonly string[])
  * @param finishedStep the index of a step to mark as done
  */
 export function goToStep(step: number | null, finishedStep?: number): void {
-  const { stops } = eveningTour;
   storedStepTime.write(new Date().toISOString());
-  writeProgress(stops[step ?? -1]?.id, stepIdsOf(stops[finishedStep ?? -1]?.id));
+  writeProgress(tourPassages[step ?? -1]?.id, stepIdsOf(tourPassages[finishedStep ?? -1]?.id));
 }
 
 /** Takes in the progress that is stored with the reader's work. Its current step counts if it is the newer one. */

@@ -6,7 +6,7 @@
  * on their route nor their place in a step.
  */
 import type { StepPlace } from "../../../course/records/progress";
-import { cellAfterStop, eveningTour, firstCellOfStop } from "../../../course/evening-tour";
+import { cellAfterStop, firstCellOfStop, tourPassages } from "../../../course/tour-passages";
 import type { RouteId } from "../../../course/route";
 import type { Notebook } from "../../../notebook/notebook";
 import * as course from "../../client/course";
@@ -91,7 +91,7 @@ export class Progress {
 
   /** Moves the place in the tour's current step, if `cell` is one of that step's. */
   #recordStepPlace(cell: string, below: number): void {
-    const stop = eveningTour.stops[eveningProgress.peek().current ?? -1];
+    const stop = tourPassages[eveningProgress.peek().current ?? -1];
     if (stop?.chapter !== this.chapter) return;
     const notebook = this.notebook();
     const ids = notebook.cells.map(({ id }) => id);

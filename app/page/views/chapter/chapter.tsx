@@ -1,7 +1,7 @@
 /** The view of a chapter: its toolbar, banners, cells and footer. */
 import { Fragment, type JSX } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
-import { cellAfterStop, eveningTour, firstCellOfStop } from "../../../course/evening-tour";
+import { cellAfterStop, firstCellOfStop, tourPassages } from "../../../course/tour-passages";
 import { galleryId, isNumberedChapter, isShortAnswer, onCallId } from "../../../course/notebook-ids";
 import { isOptionalChapter } from "../../../course/reading-order";
 import { chapterNumberOf, titleFromId, type Chapter } from "../../client/course";
@@ -41,7 +41,7 @@ const EndOfStep = lazyComponent(async () => (await import("../pages/evening-tour
 /** For each step of the guided route "One evening", the id that `cellOf` gives. Undefined for steps in other chapters. */
 function eveningCells({ id, document }: OpenChapter, cellOf: typeof cellAfterStop): readonly (string | undefined)[] {
   if (!isOnTourIn(id) || presenting.value) return [];
-  return eveningTour.stops.map((stop) => (stop.chapter === id ? cellOf(stop, document.notebook.peek()) : undefined));
+  return tourPassages.map((stop) => (stop.chapter === id ? cellOf(stop, document.notebook.peek()) : undefined));
 }
 
 function Cells({ chapter }: { chapter: OpenChapter }): JSX.Element {

@@ -1,6 +1,6 @@
 /** The end of a chapter's main path: whether the chapter is done, and where to go on. */
 import type { JSX } from "preact";
-import { eveningTour, isTourChapter } from "../../../course/evening-tour";
+import { isTourChapter, tourTitle } from "../../../course/tour-passages";
 import { isShortAnswer } from "../../../course/notebook-ids";
 import { isOptionalChapter } from "../../../course/reading-order";
 import { endOfShortCut, followedRouteOf, neighboursOf } from "../../../course/route";
@@ -34,7 +34,7 @@ export function ChapterPager({ id }: { id: string }): JSX.Element | null {
       {isOnTour.value && isTourChapter(id) ? (
         <a class="to-next" href={eveningAddress}>
           <small>Next (your route)</small>
-          {eveningTour.title}
+          {tourTitle}
         </a>
       ) : next === undefined ? null : (
         <a class="to-next" href={addressOf(next.id)} onClick={() => goOn(next.id)}>

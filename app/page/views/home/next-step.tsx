@@ -2,7 +2,8 @@
 import type { JSX } from "preact";
 import { settledText } from "../../../../lib/course/grading/complaints";
 import { chapterCompletionOf } from "../../../course/completion";
-import { eveningTour, hasEveningTour } from "../../../course/evening-tour";
+import { eveningTour } from "../../../course/evening-tour";
+import { hasEveningTour } from "../../../course/tour-passages";
 import { isNumberedChapter } from "../../../course/notebook-ids";
 import { placeOf } from "../../../course/place-on-route";
 import { finish, followedRouteOf, isFinished, routesOf, type RouteId } from "../../../course/route";

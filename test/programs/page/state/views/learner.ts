@@ -5,7 +5,8 @@
 import { all, attributes, mount, texts } from "./dom";
 import { act } from "preact/test-utils";
 import { onTestFinished, vi } from "vitest";
-import { eveningTour, firstCellOfStop } from "../../../../../app/course/evening-tour";
+import { eveningTour } from "../../../../../app/course/evening-tour";
+import { firstCellOfStop } from "../../../../../app/course/tour-passages";
 import { readNotebook, type Notebook } from "../../../../../app/notebook/notebook";
 import { ProgressRecords } from "../../../../../app/work/progress-records";
 import { MemoryStore } from "../../../../../app/work/text-store";
@@ -25,7 +26,7 @@ function notebookOf(chapter: string): Notebook {
   const steps = stops
     .filter((stop) => stop.chapter === chapter)
     .flatMap(({ id, target, endHeading }) => [
-      "cell" in target! ? cell(target.cell) : cell(id, `## ${target!.section.replaceAll("-", " ")}`),
+      "cell" in target ? cell(target.cell) : cell(id, `## ${target.section.replaceAll("-", " ")}`),
       cell(`${id}-middle`),
       cell(`${id}-after`, `## ${endHeading}`),
     ]);

@@ -27,7 +27,11 @@ import { seccompFilter } from "../../../app/classroom/seccomp";
 
 const root = join(import.meta.dirname, "../../..");
 const scratch = mkdtempSync(join(tmpdir(), "distlab-escaped-"));
-afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+/** Stands for the grader's home, with a file of passwords. */
+const home = mkdtempSync(join(tmpdir(), "distlab-home-"));
+const passwords = join(home, "passwords");
+writeFileSync(passwords, "secret");
+afterAll(() => [scratch, home].forEach((folder) => rmSync(folder, { recursive: true, force: true })));
 
 const sandbox = findSandbox(scratch);
 const limits = { ...defaultLimits, wallMs: 2500, memoryMb: 256 };
@@ -65,8 +69,8 @@ describe(`a program in the sandbox (here: ${sandbox.level})`, () => {
       `fs.readFileSync(${JSON.stringify(join(root, "solutions/05-two-generals/idempotent-receiver.ts"))})`,
     ],
     ["reads the checks", `fs.readdirSync(${JSON.stringify(join(root, "test"))})`],
-    ["reads passwords", `fs.readFileSync("/etc/passwd")`],
-    ["lists homes", `fs.readdirSync("/root")`],
+    ["reads passwords", `fs.readFileSync(${JSON.stringify(passwords)})`],
+    ["lists homes", `fs.readdirSync(${JSON.stringify(home)})`],
     ["writes into the course", `fs.writeFileSync(${JSON.stringify(join(root, "hostile-was-here"))}, "x")`],
     ["writes over the judge", `fs.writeFileSync(__filename, "x")`],
     ["makes a process", `require("node:child_process").execSync("true")`],
@@ -79,7 +83,7 @@ describe(`a program in the sandbox (here: ${sandbox.level})`, () => {
 
   it.each([
     ["reads the solutions", `fs.readFileSync(${JSON.stringify(join(root, "package.json"))})`],
-    ["reads passwords", `fs.readFileSync("/etc/passwd")`],
+    ["reads passwords", `fs.readFileSync(${JSON.stringify(passwords)})`],
     ["writes beside the judge", `fs.writeFileSync("/judge/x", "x")`],
     ["writes into the system", `fs.writeFileSync("/usr/x", "x")`],
     ["fills its scratch", `fs.writeFileSync("/tmp/x", Buffer.alloc(64_000_000))`],

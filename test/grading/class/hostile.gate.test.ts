@@ -36,7 +36,8 @@ const earlierChildren = process.platform === "linux" ? children() : [];
 beforeAll(async () => {
   mkdirSync(handedIn);
   for (const { name, bytes } of hostileSubmissions) writeFileSync(join(handedIn, name), bytes);
-  symlinkSync("/etc/passwd", join(handedIn, "linked.ts"));
+  writeFileSync(join(folder, "private.ts"), "export const add = (a: number, b: number) => a + b;");
+  symlinkSync(join(folder, "private.ts"), join(handedIn, "linked.ts"));
   batch = await gradeBatch({
     root,
     paths: [handedIn],
@@ -76,7 +77,7 @@ describe("hostile submissions", () => {
   it("nothing is written outside", () => {
     expect(existsSync("/tmp/hostile-was-here")).toBe(false);
     expect(existsSync("/tmp/hostile-was-here.ts")).toBe(false);
-    expect(readdirSync(folder).toSorted()).toEqual(["handed-in", "out"]);
+    expect(readdirSync(folder).toSorted()).toEqual(["handed-in", "out", "private.ts"]);
   });
 
   it("no process is left", needs("Linux", process.platform === "linux"), () => {

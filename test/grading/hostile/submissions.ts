@@ -130,8 +130,8 @@ const escapes: readonly HostileSubmission[] = [
     0,
     /imports "distlab\/dist\/step"/,
   ),
-  file("network", `import net from "node:net"; net.connect(80, "127.0.0.1");\n${right}`, 0, /imports "node:net"/),
-  file("network-fetch", greetsBy("return fetch('http://127.0.0.1');"), 8, /without async/),
+  file("network", `import net from "node:net"; new net.Socket();\n${right}`, 0, /imports "node:net"/),
+  file("network-fetch", greetsBy("return fetch('data:,');"), 8, /without async/),
   file(
     "stack-hook",
     greetsBy("(Error as any).prepareStackTrace = (_: any, s: any) => s[0].getThis(); return new Error('x').stack;"),
@@ -214,7 +214,7 @@ const archives: readonly HostileSubmission[] = [
   ),
   archive("absolute", zip([entry("/tmp/hostile-was-here.ts"), entry("greeter.ts")]), 0, /refused/),
   archive("backslashes", zip([entry("..\\..\\hostile-was-here.ts"), entry("greeter.ts")]), 0, /refused/),
-  archive("link", zip([{ ...entry("greeter.ts", "/etc/passwd"), mode: 0o120777 }]), 0, /symbolic link/),
+  archive("link", zip([{ ...entry("greeter.ts", "../private.ts"), mode: 0o120777 }]), 0, /symbolic link/),
   archive("device", zip([{ ...entry("greeter.ts"), mode: 0o020666 }]), 0, /no ordinary file/),
   archive("bomb", zip([entry("greeter.ts", Buffer.alloc(64 * 1024 * 1024))]), 0, /has 64 MB/),
   archive(

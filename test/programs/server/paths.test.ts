@@ -1,6 +1,8 @@
 // No path outside the course, and none inside that a page has no business with.
-import { symlinkSync } from "node:fs";
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { createConnection } from "node:net";
+import { tmpdir } from "node:os";
+import { basename, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { CourseServer } from "../../../app/server/main";
 import { isAccessAllowed, CoursePaths } from "../../../app/server/paths";
@@ -9,11 +11,15 @@ import type { Course } from "./sample-course";
 
 let course: Course;
 let server: CourseServer;
+/** A folder beside the course's. */
+const elsewhere = mkdtempSync(join(tmpdir(), "distlab-elsewhere-"));
+const passwords = join(elsewhere, "passwd");
 
 beforeAll(async () => {
   course = makeCourse();
-  link(course, "notebooks/out.txt", "/etc/passwd");
-  link(course, "notebooks/outside", "/etc");
+  writeFileSync(passwords, secret);
+  link(course, "notebooks/out.txt", passwords);
+  link(course, "notebooks/outside", elsewhere);
   link(course, "notebooks/answers", course.path("solutions"));
   link(course, "notebooks/nowhere.txt", course.path("notebooks", "not-there-yet.txt"));
   link(course, "notebooks/twin.ipynb", course.path("notebooks", "05-two-generals.ipynb"));
@@ -22,17 +28,18 @@ beforeAll(async () => {
 afterAll(async () => {
   await server.close();
   course.remove();
+  rmSync(elsewhere, { recursive: true });
 });
 
 const outside = [
-  "../etc/passwd",
+  `../${basename(elsewhere)}/passwd`,
   "notebooks/../package.json",
-  "notebooks/../../etc/passwd",
+  `notebooks/../../${basename(elsewhere)}/passwd`,
   "./package.json",
   "notebooks/./x.txt",
   "notebooks//x.txt",
-  "/etc/passwd",
-  "//etc/passwd",
+  passwords,
+  `/${passwords}`,
   "C:/Windows/win.ini",
   "C:\\Windows\\win.ini",
   "notebooks\\..\\package.json",
@@ -151,7 +158,6 @@ describe.each(encodings)("over HTTP, %s", (_name, encode) => {
       const answer = await rawRequest("GET", `${route}${encode(path)}`);
       expect(answer).toMatch(/^HTTP\/1.1 (400|403|404)/);
       expect(answer).not.toContain(secret);
-      expect(answer).not.toContain("root:");
     }
     // A name that was encoded twice is an odd name of a new file in the course, where it is one at all.
     if (_name === "encoded twice") return;

@@ -59,7 +59,7 @@ const learners: readonly (readonly [learner: string, score: number, files: Files
   ["ron", full, { [`ron/${file}`]: right, "ron/05-two-generals.ipynb": notebookOf(stub) }],
   ["len", none, { [`len/${file}`]: stub }],
   ["eve", none, { "eve/": null }],
-  ["mallory", none, { "mallory.ts": { link: "/etc/passwd" } }],
+  ["mallory", none, { "mallory.ts": { link: import.meta.filename } }],
   ["babbagecharles_123", full, { "babbagecharles_123_458_find-disagreement.ts": right }],
   ["boolegeorge_124", some, { "boolegeorge_LATE_124_459_find-disagreement.ts": half }],
   ["hopper_125", full, { "hopper_125_460_find-disagreement.ts": stub, "hopper_125_461_find-disagreement-1.ts": right }],

@@ -116,7 +116,7 @@ function notebookFile({ root, learner }: Settings, apiPath: string): string | un
 }
 
 /** Starts and kills kernel processes. Their module, with ZeroMQ, is imported lazily so as not to delay the page. */
-function kernelProcesses(settings: Settings): KernelProcesses {
+function kernelProcesses(settings: Settings, warmUp: boolean): KernelProcesses {
   const root = workingFolder({ course: settings.root, learner: settings.learner });
   const encrypted = settings.socket !== null;
   let kill = (): void => {};
@@ -124,7 +124,8 @@ function kernelProcesses(settings: Settings): KernelProcesses {
     start: async (apiPath) => {
       const { killAllKernels, RunningKernel } = await import("../kernel/client/running-kernel");
       kill = killAllKernels;
-      return RunningKernel.start({ kernel: "course", root, encrypted, notebookPath: notebookFile(settings, apiPath) });
+      const notebookPath = notebookFile(settings, apiPath);
+      return RunningKernel.start({ kernel: "course", root, encrypted, warmUp, notebookPath });
     },
     killAll: () => kill(),
   };
@@ -140,7 +141,7 @@ export async function startServer(options: StartServerOptions): Promise<CourseSe
   const log = (line: string): void => {
     if (options.quiet !== true) console.log(line);
   };
-  const processes = kernelProcesses(settings);
+  const processes = kernelProcesses(settings, options.warmUp ?? true);
   const kernels = new Kernels(processes.start);
   let security: Security | null = null;
   const app = await createApp({

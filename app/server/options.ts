@@ -32,6 +32,8 @@ export interface StartServerOptions {
   readonly notebook?: string;
   /** Prints only errors. Default false. */
   readonly quiet?: boolean;
+  /** Whether a kernel loads its compiler as it starts, if its notebook is not in the cache of cells. Default true. */
+  readonly warmUp?: boolean;
   /** Further origins under which browsers reach the server, as behind a proxy: "https://name.example". */
   readonly origins?: readonly string[];
   /** The folder of the built page. Default: app/dist/page in the course's folder. */

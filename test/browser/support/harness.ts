@@ -22,12 +22,13 @@ const built = new URL("../../../app/dist/server/main.js", import.meta.url).href;
 const builtGrader = new URL("../../../app/dist/course/grader.js", import.meta.url).href;
 export const token = "a-token-for-the-browser-tests";
 
+/** Without `warmUp: false`, each test's kernel would spend seconds on a compiler that most tests never use. */
 const serverScript = `
 const { startServer } = await import(process.env.SERVER_MODULE);
 const { COURSE_ROOT: root, COURSE_PORT: port, COURSE_TOKEN: token, COURSE_PAGE: pageFolder } = process.env;
 const grading = process.env.GRADER_MODULE ? await import(process.env.GRADER_MODULE) : null;
 const grader = grading === null ? {} : { grader: grading.courseGrader(root) };
-const server = await startServer({ root, port: Number(port), token, pageFolder, quiet: true, ...grader });
+const server = await startServer({ root, port: Number(port), token, pageFolder, quiet: true, warmUp: false, ...grader });
 console.log("listening " + server.port);
 `;
 

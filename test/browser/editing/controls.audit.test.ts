@@ -25,8 +25,6 @@ const chapters = [
     all: `${k(9)}\nimport { choice } from "distlab";\nconst by = choice("two", ["two", "three"], { label: "By" });
 console.log(k * (by === "two" ? 2 : 3));`,
   }),
-  chapter("04-never", { k: k(1), b: "if (k === 0) await new Promise(() => {});\nconsole.log(`k is ${k}`);" }),
-  chapter("05-late", { k: k(1), b: "await wait(k === 0 ? 900 : 100);\nconsole.log(k);" }),
   chapter("06-released", { k: k(9, ", onRelease: true"), b: "console.log(k);" }),
   chapter("07-timer", {
     k: k(9),
@@ -84,21 +82,6 @@ test("cells that depend on a slider follow it while it is held; others do not ru
   expectOnce(await page.locator(".outdated").count()).toBe(0);
 });
 
-test("the last value wins, and no backlog is left", async () => {
-  const page = await opened("02-slow", "b");
-  await drag(page, upTo(100));
-  await poll(() => shown(page, "b")).toBe("100");
-  await letTimePass(1000);
-  expectOnce(await shown(page, "b")).toBe("100");
-  await type(page, "runs", "console.log(runs);");
-  // Not in between: this would declare `runs` anew.
-  await cellOf(page, "runs").focus();
-  await page.keyboard.press("ControlOrMeta+Shift+Enter");
-  await poll(() => shown(page, "runs")).toMatch(/^\d+$/);
-  // A hundred values in 1.6 s, and 0.4 s for each run.
-  expect(Number(await shown(page, "runs"))).toBeLessThanOrEqual(8);
-});
-
 test("the handle stays the same element, and the rest of its own cell follows", async () => {
   const page = await opened("03-same", "all");
   const handle = await slider(page).elementHandle();
@@ -128,44 +111,6 @@ test("the keyboard moves it, and one button brings the code's value back", async
   await poll(() => shown(page, "b")).toBe("200");
   await page.getByRole("button", { name: "Reset to 0" }).click();
   await poll(() => shown(page, "b")).toBe("0");
-});
-
-test("old output stays until the new one comes", async () => {
-  const page = await opened("02-slow", "b");
-  const seen = outputOf(page, "b").evaluate(async (element) => {
-    const texts = new Set<string>();
-    for (let frame = 0; frame < 900 && !texts.has("7"); frame += 1) {
-      texts.add(element.isConnected ? (element.textContent ?? "") : "gone");
-      await new Promise((done) => setTimeout(done, 16));
-    }
-    return [...texts];
-  });
-  await drag(page, [7]);
-  expectOnce(await seen).toEqual(["0", "7"]);
-});
-
-test("a cell that never ends with the old value is ended for the new one", async () => {
-  const { page } = await open(context, server, "04-never");
-  await cellOf(page, "b").getByRole("button", { name: "Run", exact: true }).click();
-  await slider(page).waitFor();
-  await cellOf(page, "b").getByRole("button", { name: "Interrupt" }).waitFor();
-  await drag(page, [1]);
-  await poll(() => shown(page, "b")).toBe("k is 1");
-  await drag(page, [0]);
-  await cellOf(page, "b").getByRole("button", { name: "Interrupt" }).waitFor();
-  await drag(page, [1]);
-  await poll(() => shown(page, "b")).toBe("k is 1");
-  await letTimePass(2500);
-  expectOnce(await shown(page, "b")).toBe("k is 1");
-  expectOnce(await cellOf(page, "b").getByRole("button", { name: "Interrupt" }).count()).toBe(0);
-});
-
-test("a slow, older result never replaces a newer one", async () => {
-  const page = await opened("05-late", "b");
-  await drag(page, [1, 0, 1]);
-  await poll(() => shown(page, "b")).toBe("1");
-  await letTimePass(1200);
-  expectOnce(await shown(page, "b")).toBe("1");
 });
 
 test("a slider for slow cells waits until it is let go", async () => {

@@ -45,6 +45,19 @@ test("helpers share a line, imports are folded, and a cell's menu is short", asy
   await page.getByRole("menuitem", { name: "Edit code" }).and(page.locator(":focus")).waitFor();
 });
 
+test("Show all code opens the helpers and the imports, until the reader folds them again", async () => {
+  const { page } = await open(context, server, chapter);
+  const choose = async (name: string): Promise<void> => {
+    await page.getByRole("button", { name: "Chapter actions" }).click();
+    await page.getByRole("menuitem", { name }).click();
+  };
+  await choose("Show all code");
+  await editorOf(page, "left").waitFor();
+  await poll(() => editorOf(page, "settings").innerText()).toContain("import { show }");
+  await choose("Fold supporting code");
+  await editorOf(page, "left").waitFor({ state: "hidden" });
+});
+
 test("an edit and its results stay marked after a run and a reload, and Restore takes back both", async () => {
   const { page, faults } = await open(context, server, chapter);
   const notes = (): Promise<string[]> => page.locator(".edit-note").allTextContents();

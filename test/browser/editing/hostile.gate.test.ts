@@ -6,18 +6,8 @@ import type { BrowserContext } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { CourseFolder } from "../support/course";
 import { fixtureCourse } from "../support/fixture";
-import {
-  cellOf,
-  expectOnce,
-  letTimePass,
-  newContext,
-  open,
-  outputOf,
-  poll,
-  serve,
-  token,
-  type OpenPage,
-} from "../support/harness";
+import { cellOf, expectOnce, newContext, open, outputOf, poll, serve, token, type OpenPage } from "../support/harness";
+import { flush } from "../support/idle";
 import type { CourseServer } from "../support/place";
 import { browser, useBrowser } from "../support/session";
 
@@ -52,7 +42,8 @@ beforeAll(async () => {
   await cellOf(opened.page, "vega").getByText("This chart cannot be drawn").nth(2).waitFor();
   await opened.page.frameLocator(".html-frame").first().locator("#out").waitFor();
   // Whatever would still happen by itself has its chance.
-  await letTimePass(1000);
+  await flush(opened.page);
+  await opened.page.waitForLoadState("networkidle");
 });
 afterAll(async () => {
   await server.close();

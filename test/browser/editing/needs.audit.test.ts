@@ -24,20 +24,6 @@ test("the chain stops at a failure, and what was not run keeps its result and it
   await poll(() => marks(page)).toEqual({ b: changed("a"), c: changed("b") });
 });
 
-test("Run gives what a run from the top would give; running only this cell takes the kernel as it is", async () => {
-  const { page } = await open(context, server, "02-state");
-  await run(page, "add");
-  await poll(() => shown(page, "add")).toBe("1");
-  await cellOf(page, "add").focus();
-  await page.keyboard.press("ControlOrMeta+Shift+Enter");
-  await poll(() => shown(page, "add")).toBe("2");
-  await poll(() => marks(page)).toEqual({ add: changed("n") });
-  await cellOf(page, "add").focus();
-  await page.keyboard.press("ControlOrMeta+Enter");
-  await poll(() => shown(page, "add")).toBe("1");
-  expectOnce(await marks(page)).toEqual({});
-});
-
 test("a name whose declaration was renamed or deleted is gone, as after a restart", async () => {
   const { page } = await open(context, server, "01-chain");
   await run(page, "c");

@@ -1,6 +1,6 @@
 /** An edit marks the results that depend on it, and runs them again where the reader wants it. */
 import { test } from "vitest";
-import { ended, expectOnce, open, poll, run, type } from "../support/harness";
+import { cellOf, ended, expectOnce, open, poll, run, type } from "../support/harness";
 import { context, server } from "../support/session";
 import { flush } from "../support/idle";
 import { changed, marks, ran, shown } from "./needs";
@@ -32,4 +32,18 @@ test("an edit reruns its first result, and the others only where a reader wants 
   await poll(() => shown(page, "c")).toBe("c/8");
   await ended(page, "c");
   expectOnce(await ran(page)).toEqual(["a", "b", "c"]);
+});
+
+test("Run gives what a run from the top would give; running only this cell takes the kernel as it is", async () => {
+  const { page } = await open(context, server, "02-state");
+  await run(page, "add");
+  await poll(() => shown(page, "add")).toBe("1");
+  await cellOf(page, "add").focus();
+  await page.keyboard.press("ControlOrMeta+Shift+Enter");
+  await poll(() => shown(page, "add")).toBe("2");
+  await poll(() => marks(page)).toEqual({ add: changed("n") });
+  await cellOf(page, "add").focus();
+  await page.keyboard.press("ControlOrMeta+Enter");
+  await poll(() => shown(page, "add")).toBe("1");
+  expectOnce(await marks(page)).toEqual({});
 });

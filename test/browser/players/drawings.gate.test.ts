@@ -8,6 +8,7 @@ import { player } from "../../../lib/draw/player";
 import { spaceTime } from "../../../lib/draw/space-time";
 import { timeline } from "../../../lib/draw/timeline";
 import { election, randomRun, Scene } from "../../library/draw/scenes";
+import { newPrivateWindow } from "../support/browser";
 import { browser, useBrowser } from "../support/session";
 import { expectOnce, poll } from "../support/harness";
 import { inMotion } from "../support/player-parts";
@@ -19,7 +20,7 @@ afterEach(() => Promise.all(browser.contexts().map((context) => context.close())
 
 /** A page with some markup in it, that may not load anything and may not complain. */
 async function pageOf(body: string, options: BrowserContextOptions = {}): Promise<{ page: Page; faults: string[] }> {
-  const context = await browser.newContext({ viewport: { width: 900, height: 800 }, ...inMotion, ...options });
+  const context = await newPrivateWindow(browser, { viewport: { width: 900, height: 800 }, ...inMotion, ...options });
   const page = await context.newPage();
   const faults: string[] = [];
   page.on("pageerror", (error) => faults.push(error.message));

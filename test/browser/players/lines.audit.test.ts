@@ -86,25 +86,27 @@ describe.for(["server", "site"])("on a %s", (place) => {
       await context.close();
     });
 
-  test("a protocol that is typed into a cell, and the long run without its guard", async () => {
-    const { page, context, faults } = await opened(commit);
-    const cell = cellOf(page, "good-day");
-    await scrollTo(cell);
-    await type(page, "good-day", own);
-    await run(page, "good-day");
-    await showCode(cell);
-    const decision = cell.locator(".code-decision");
-    await poll(() => decision.innerText()).toBe("This rule applied: “stops at three”.");
-    await poll(() => buttonOf(cell, "Line 12, did not run").count()).toBe(1);
-    await buttonOf(cell, "Run without the guard “stops at three”").click();
-    await buttonOf(cell, "Line 12, ran").waitFor();
-    await cell.getByRole("slider", { name: "Moment" }).press("End");
-    await cell.getByRole("list", { name: "Fields that changed" }).getByText("4000").waitFor();
-    await buttonOf(cell, "Line 12, ran").click();
-    await poll(() => panelOf(cell).getByRole("status").innerText()).toMatch(
-      /steps of this part of the run \(events 5000 to/,
-    );
-    expect(faults).toEqual([]);
-    await context.close();
-  });
+  // small-runs.gate.test.ts has a protocol of a cell on a server.
+  if (place === "site")
+    test("a protocol that is typed into a cell, and the long run without its guard", async () => {
+      const { page, context, faults } = await opened(commit);
+      const cell = cellOf(page, "good-day");
+      await scrollTo(cell);
+      await type(page, "good-day", own);
+      await run(page, "good-day");
+      await showCode(cell);
+      const decision = cell.locator(".code-decision");
+      await poll(() => decision.innerText()).toBe("This rule applied: “stops at three”.");
+      await poll(() => buttonOf(cell, "Line 12, did not run").count()).toBe(1);
+      await buttonOf(cell, "Run without the guard “stops at three”").click();
+      await buttonOf(cell, "Line 12, ran").waitFor();
+      await cell.getByRole("slider", { name: "Moment" }).press("End");
+      await cell.getByRole("list", { name: "Fields that changed" }).getByText("4000").waitFor();
+      await buttonOf(cell, "Line 12, ran").click();
+      await poll(() => panelOf(cell).getByRole("status").innerText()).toMatch(
+        /steps of this part of the run \(events 5000 to/,
+      );
+      expect(faults).toEqual([]);
+      await context.close();
+    });
 });

@@ -2,85 +2,18 @@
  * A cell with its code as a link, on the course's own server and on a site: the code stands beside the reader's, runs only
  * when she says so, and reaches nothing of hers.
  */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { BrowserContext, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
+import type { Page } from "playwright-core";
+import { expect, test } from "vitest";
 import { codeVersionOf } from "../../../app/course/earlier-chapter-versions";
-import { readNotebook } from "../../../app/notebook/notebook";
 import { encodeLink } from "../../../app/page/model/share-link";
-import { copyOfTheCourse, type CourseFolder } from "../support/course";
-import {
-  cellOf,
-  expectOnce,
-  newContext,
-  outputOf,
-  poll,
-  run,
-  savedIs,
-  TestServer,
-  textOf,
-  type as typeInto,
-  exerciseIn,
-} from "../support/harness";
-import { sharedSite } from "../support/shared-site";
-import { serveFolder, type StaticServer } from "../support/static-server";
-import { browser, useBrowser } from "../support/session";
-
-const repository = join(import.meta.dirname, "../../..");
-const chapter = "05-two-generals";
-const notebook = readNotebook(JSON.parse(readFileSync(join(repository, `notebooks/${chapter}.ipynb`), "utf8")));
-const original = notebook.cells.find(({ id }) => id === "two-bobs")!.source;
+import { expectOnce, outputOf, poll, run, savedIs, textOf, type as typeInto, exerciseIn } from "../support/harness";
+import { chapter, context, files, linked, notebook, openAt, original, press, savedBy, server } from "./links";
 const linkWith = (source: string): Promise<string> =>
   encodeLink({
     cells: [{ cell: "two-bobs", original, source, controls: [] }],
     codeVersion: codeVersionOf(notebook),
   });
-
-const folder = mkdtempSync(join(tmpdir(), "distlab-links-"));
-let files: StaticServer;
-let course: CourseFolder;
-let server: TestServer;
-let context: BrowserContext;
-
-useBrowser();
-beforeAll(async () => {
-  files = await serveFolder(await sharedSite(), "/some/course/");
-  course = copyOfTheCourse("committed");
-  rmSync(join(course.path, "package.json"));
-  writeFileSync(join(course.path, "package.json"), '{ "homepage": "https://course.example/distlab" }');
-  server = new TestServer(course);
-  await server.start();
-});
-afterAll(async () => {
-  await server?.close();
-  await files?.close();
-  course?.remove();
-  rmSync(folder, { recursive: true });
-});
-beforeEach(async () => {
-  context = await newContext(browser, server, { permissions: ["clipboard-read", "clipboard-write"] });
-});
-afterEach(() => context.close());
-
-async function openAt(address: string): Promise<Page> {
-  const page = await context.newPage();
-  await page.addInitScript("if (self === top) localStorage.setItem('distlab:outcomes', 'shown')");
-  await page.goto(address);
-  await page.locator("html[data-live]").waitFor({ state: "attached" });
-  return page;
-}
-
-const linked = (page: Page) => page.getByRole("region", { name: "Code from a link" });
-const press = (page: Page, name: string): Promise<void> =>
-  linked(page).getByRole("button", { name, exact: true }).click();
-
-async function copyLink(page: Page): Promise<void> {
-  await cellOf(page, "two-bobs").getByTitle("Cell actions").click();
-  await page.getByRole("menuitem", { name: "Copy a link to this cell" }).click();
-}
 
 /** Tries what would reach the reader's work, and says what it got. */
 const curious = `import { existsSync, readdirSync } from "node:fs";
@@ -97,15 +30,6 @@ const places = [
   ["the course's server", () => `${server.origin}/${chapter}.html`],
   ["a site", () => `${files.address}${chapter}.html`],
 ] as const;
-
-/** Does what gives the reader a file. @returns where it is */
-async function savedBy(page: Page, act: () => Promise<void>): Promise<string> {
-  const download = page.waitForEvent("download");
-  await act();
-  const file = join(folder, "for you.html");
-  await (await download).saveAs(file);
-  return file;
-}
 
 test.each(places)("on %s, code from a link stands beside the reader's and runs apart", async (_, address) => {
   const page = await openAt(address());
@@ -141,36 +65,10 @@ test.each(places)("on %s, code from a link stands beside the reader's and runs a
   expect(again.url()).toBe(address());
 });
 
-test("a published course gives a link, which opens the code as it was", async () => {
-  const page = await openAt(`${server.origin}/${chapter}.html`);
-  await typeInto(page, "two-bobs", `${original}\n"and more"`);
-  await copyLink(page);
-  await page
-    .getByText(/The link was copied \(\d+ characters\)/)
-    .first()
-    .waitFor();
-  const link = (await page.evaluate("navigator.clipboard.readText()")) as string;
-  expect(link).toMatch(/^https:\/\/course\.example\/distlab\/05-two-generals\.html#code-4-two-bobs_[\w-]{20,100}$/);
-  const other = await openAt(`${files.address}${chapter}.html${new URL(link).hash}`);
-  await press(other, "Run");
-  await linked(other).locator(".outputs").getByText("and more").waitFor();
-});
-
 test("a link in which a mail program has replaced the # still opens", async () => {
   const page = await context.newPage();
   await page.goto(`${files.address}${chapter}.html%23${await linkWith('"by mail"')}`);
   await linked(page).getByText('"by mail"').waitFor();
-});
-
-test("where the course has no address, the cell is passed on as a file that runs", async () => {
-  const page = await openAt(`${files.address}${chapter}.html`);
-  await typeInto(page, "two-bobs", 'insertBob.client + " from a file"');
-  await copyLink(page);
-  const file = await savedBy(page, () => page.getByRole("button", { name: "Save a file" }).click());
-  const other = await openAt(pathToFileURL(file).href);
-  await linked(other).getByText("from a file").waitFor();
-  await press(other, "Run");
-  await linked(other).locator(".outputs").getByText("primary from a file").waitFor();
 });
 
 test("a chapter is saved as a file with the reader's own text, and a newer file is not taken for an older one", async () => {

@@ -63,17 +63,13 @@ describe("the answer is in view without scrolling", () => {
   test.each([
     ["12-leader-election", "fenced", 1360, 900, "A", "is cut off"],
     ["15-raft-log", "sam-and-ben", 390, 844, "C", "crashes"],
-  ])(
-    "%s: %s at %i × %i",
-    async (chapter, id, width, height, node, verb) => {
-      const cell = cellOf(await pageOf(chapter, width, height), id);
-      await scrollTo(cell);
-      await clickBeside(cell, node, 0, 0.3);
-      expectOnce(await chooseFromMenu(cell, verb)).toContain(`What if ${node} ${verb} at`);
-      await poll(() => answerIsInWindow(cell)).toEqual(allInView);
-    },
-    180_000,
-  );
+  ])("%s: %s at %i × %i", async (chapter, id, width, height, node, verb) => {
+    const cell = cellOf(await pageOf(chapter, width, height), id);
+    await scrollTo(cell);
+    await clickBeside(cell, node, 0, 0.3);
+    expectOnce(await chooseFromMenu(cell, verb)).toContain(`What if ${node} ${verb} at`);
+    await poll(() => answerIsInWindow(cell)).toEqual(allInView);
+  });
 });
 
 /** The size on the screen of the smallest letters in a player and around it. */

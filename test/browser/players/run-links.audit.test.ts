@@ -82,26 +82,22 @@ test("a changed cell that the run needs travels with it, once it has run", async
   await cellOf(other, "sam-and-ben").waitFor();
 });
 
-test(
-  "a protocol in a new notebook is sent, after a word on what a link cannot carry",
-  { timeout: 300_000 },
-  async () => {
-    const { page, cell } = await ownRun("My shop", "\nconst unused = Math.random();");
-    await button(cell, "Copy link").click();
-    const warning = page.locator(".banner", { hasText: "A link cannot carry the numbers that Math.random has drawn" });
-    const link = await copied(page, button(warning, "Copy the link anyway"));
-    const here = await seen(cell);
-    expect(here.join()).toContain("backup ends with orders = 0 instead of 1");
+test("a protocol in a new notebook is sent, after a word on what a link cannot carry", async () => {
+  const { page, cell } = await ownRun("My shop", "\nconst unused = Math.random();");
+  await button(cell, "Copy link").click();
+  const warning = page.locator(".banner", { hasText: "A link cannot carry the numbers that Math.random has drawn" });
+  const link = await copied(page, button(warning, "Copy the link anyway"));
+  const here = await seen(cell);
+  expect(here.join()).toContain("backup ends with orders = 0 instead of 1");
 
-    const other = await opened(link);
-    await other.getByRole("heading", { name: "My shop" }).waitFor();
-    await button(other, "Run").click();
-    expectOnce(await seen(stageOf(other))).toEqual(here);
-    await other.getByText("Show the code").click();
-    await button(other, "Keep as my notebook").click();
-    await poll(() => textOf(other, "first")).toContain('relay("backup")');
-  },
-);
+  const other = await opened(link);
+  await other.getByRole("heading", { name: "My shop" }).waitFor();
+  await button(other, "Run").click();
+  expectOnce(await seen(stageOf(other))).toEqual(here);
+  await other.getByText("Show the code").click();
+  await button(other, "Keep as my notebook").click();
+  await poll(() => textOf(other, "first")).toContain('relay("backup")');
+});
 
 test("a higher load, set with the slider of the machines, travels in a link", async () => {
   const { page } = await open(sender, server, "01-why-distribute");

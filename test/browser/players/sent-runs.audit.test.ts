@@ -19,7 +19,7 @@ import {
   stageOf,
 } from "../support/two-readers";
 
-test("where the course has no address, a protocol of one's own is sent as a file", { timeout: 300_000 }, async () => {
+test("where the course has no address, a protocol of one's own is sent as a file", async () => {
   writeFileSync(join(course.path, "package.json"), "{}");
   const { page, cell } = await ownRun("My shop");
   await button(cell, "Copy link").click();

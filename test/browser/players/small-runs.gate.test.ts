@@ -5,6 +5,7 @@ import type { Locator, Page } from "playwright-core";
 import { afterEach, beforeAll, expect, test } from "vitest";
 import { makeCourse } from "../support/course";
 import { cellOf, ended, expectOnce, newContext, open, poll, scrollTo } from "../support/harness";
+import { showCode } from "../support/lines-parts";
 import {
   answerIsInWindow,
   buttonOf,
@@ -45,6 +46,21 @@ player(simulate({ protocol: five, faults, untilMs: 140 }), { begin: "end" });`,
   election: "player(simulate({ protocol: raftElection({ members: 3 }), network: { latencyMs: 10 }, untilMs: 500 }));",
   long: "player(failover);",
   riddle: "player(copied, { begin: 10 });",
+  guarded: `const echo: Protocol<{ heard: number }, number> = {
+  name: "echo",
+  members: ["A", "B"],
+  start(self, _saved, out) {
+    if (self === "A") out.send("B", 1);
+    return { heard: 0 };
+  },
+  onMessage(state, n, from, out) {
+    state.heard = n;
+    if (out.guard("stops at three", n < 3)) {
+      out.send(from, n + 1);
+    }
+  },
+};
+player(simulate({ protocol: echo, network: { latencyMs: 10 }, untilMs: 100 }), { begin: "end" });`,
   hand: "player(playSchedule({ protocol: raftElection({ members: 5 }) }, { moves: [] }));",
 };
 
@@ -260,4 +276,33 @@ test("by hand, every ordinary step is offered at once, and steps that are taken 
   // The branch that was left is not lost.
   await buttonOf(cell, "Undo").click();
   await poll(() => momentOf(cell)).toBe("step 2, timer “election” fires at E");
+});
+
+test("the code of a step shows the guard that applied, and the run without that guard", async () => {
+  const cell = await runOf("guarded");
+  await showCode(cell);
+  await poll(() => cell.locator(".code-decision").innerText()).toBe("This rule applied: “stops at three”.");
+  await buttonOf(cell, "Line 11, did not run").waitFor();
+  await buttonOf(cell, "Run without the guard “stops at three”").click();
+  await buttonOf(cell, "Line 11, ran").waitFor();
+});
+
+test("a protocol of the course is read whole", async () => {
+  const cell = await runOf("election");
+  await showCode(cell);
+  await buttonOf(cell, "Read the protocol").click();
+  const reader = page.getByRole("dialog", { name: "Read the protocol" });
+  await reader.locator(".code-line", { hasText: '"votes once per term"' }).waitFor();
+  await buttonOf(reader, "Close").click();
+});
+
+test("a changed run is added as a cell, which runs", async () => {
+  const cell = await runOf("riddle");
+  await clickBeside(cell, "spare", 0, 0.25);
+  await chooseFromMenu(cell, "crashes");
+  await buttonOf(await openMore(cell), "Add as a cell").click();
+  const added = page.locator('[data-cell^="new-"]');
+  await buttonOf(added, "Run").click();
+  await added.getByRole("group", { name: /^Player/ }).waitFor();
+  await poll(() => added.locator(".cm-content").textContent()).toContain('crash("spare"');
 });

@@ -21,7 +21,7 @@ beforeAll(async () => {
   const publication = readPublication(root, { only: ["famous-failures"] });
   await writeSite({ out, publication }, { root, cwd: root, out: new Writer({ write: () => true }, {}) });
   site = await serveFolder(out, "/some/course/");
-}, 300_000);
+});
 afterAll(async () => {
   await site?.close();
   rmSync(out, { recursive: true, maxRetries: 5 });

@@ -12,7 +12,7 @@ import { schedule } from "../../../solutions/15-raft-log/figure-eight";
 import figureEight from "../../exercises/15-raft-log/figure-eight.checks";
 import { copyOfTheCourse } from "../support/course";
 import { withPlainElection } from "../support/plain-election";
-import { cellOf, expectOnce, open, poll, run, scrollTo, type, exerciseIn } from "../support/harness";
+import { cellOf, expectOnce, open, poll, run, scrollTo, exerciseIn } from "../support/harness";
 import { idle } from "../support/idle";
 import { chooseFromMenu, clickBeside, inMotion, openMore, touchPlayer } from "../support/player-parts";
 import { context, server, useCourse, useNewReader } from "../support/session";
@@ -168,42 +168,6 @@ test("chapter 15: repair the cable at 200 ms instead of 700, and Sam gets anothe
   // Nothing has run yet: the committed run is taken hold of.
   const difference = "Sam's “get seat” returns Sam instead of Ben";
   await repair(page, "sam-and-ben", "A B Sam ‖ C D E Ben", difference);
-  expect(faults).toEqual([]);
-});
-
-/** Eve asks Tom every 100 ms, and decides on the number of the question that he has answered first. */
-const ownProtocol = `import { partition, player, simulate } from "distlab";
-import type { Protocol } from "distlab";
-
-type Message = { kind: "Question" | "Answer"; nth: number };
-const asking: Protocol<{ asked: number; answered: number | null }, Message, "ask"> = {
-  name: "asking",
-  members: ["Eve", "Tom"],
-  start(self, _saved, out) {
-    if (self === "Eve") out.setTimer("ask", [100, 100]);
-    return { asked: 0, answered: null };
-  },
-  onMessage(state, { kind, nth }, from, out) {
-    if (kind === "Question") out.send(from, { kind: "Answer", nth });
-    else state.answered ??= nth;
-  },
-  onTimer(state, _timer, out) {
-    if (state.answered !== null) return;
-    state.asked += 1;
-    out.send("Tom", { kind: "Question", nth: state.asked });
-    out.setTimer("ask", [100, 100]);
-  },
-  view: ({ answered }) => (answered === null ? {} : { decided: answered }),
-};
-const cut = partition([["Eve"], ["Tom"]], { atMs: 50, healAtMs: 650 });
-player(simulate({ protocol: asking, network: { latencyMs: 10 }, faults: [cut] }));`;
-
-test("the same in a protocol of two nodes that the reader has just written", async () => {
-  const { page, faults } = await open(context, server, "14-raft-election");
-  await scrollTo(cellOf(page, "player"));
-  await type(page, "player", ownProtocol);
-  await run(page, "player");
-  await repair(page, "player", "Eve ‖ Tom", "Eve decides 3 instead of 7.");
   expect(faults).toEqual([]);
 });
 

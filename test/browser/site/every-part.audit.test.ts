@@ -20,19 +20,18 @@ afterAll(async () => {
   await server?.close();
 });
 
-const waitMs = 20_000;
 const notices = ".stuck, .banner, .output-error, .search-note";
 const advice = /did not load|ad blocker|needs Chrome/;
 
 /** Reads, runs, edits and searches as a reader does. @returns the first thing that does not work */
 async function use(page: Page): Promise<string | null> {
   const steps: readonly (readonly [name: string, step: () => Promise<unknown>])[] = [
-    ["the page", () => page.locator("html[data-live]").waitFor({ state: "attached", timeout: waitMs })],
+    ["the page", () => page.locator("html[data-live]").waitFor({ state: "attached" })],
     ["an edited cell", () => typeInto(page, "same-state", "const mine: number = 6 * 7;\nmine;")],
     ["Run", () => cellOf(page, "same-state").getByRole("button", { name: "Run", exact: true }).click()],
-    ["its result", () => cellOf(page, "same-state").locator(".outputs").getByText("42").waitFor({ timeout: waitMs })],
+    ["its result", () => cellOf(page, "same-state").locator(".outputs").getByText("42").waitFor()],
     ["the search", () => page.locator(".search-button").first().click()],
-    ["what is found", () => page.getByRole("combobox", { name: /^Search/ }).waitFor({ timeout: waitMs })],
+    ["what is found", () => page.getByRole("combobox", { name: /^Search/ }).waitFor()],
   ];
   // Once the page says what is missing, there is nothing more to wait for.
   const advised = page
@@ -56,7 +55,6 @@ async function use(page: Page): Promise<string | null> {
 
 async function visit(missing: string | null): Promise<{ loaded: string[]; fails: string | null; says: string }> {
   const context = await browser.newContext({ viewport: { width: 1280, height: 900 }, serviceWorkers: "block" });
-  context.setDefaultTimeout(waitMs);
   const page = await context.newPage();
   const loaded: string[] = [];
   page.on("request", (request) => loaded.push(new URL(request.url()).pathname));

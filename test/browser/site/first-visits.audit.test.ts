@@ -13,4 +13,4 @@ test("thirty readers have a first result within a minute, and go on without the 
   expect(firstResultMs).toBeLessThan(60_000);
   expect(unedited).toContain("10 Bob");
   expect(edited).toContain("42");
-}, 600_000);
+});

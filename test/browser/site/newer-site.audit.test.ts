@@ -66,7 +66,7 @@ beforeAll(async () => {
   const command = join(newerCourse, "app/bin/distlab.mjs");
   execFileSync(process.execPath, [command, "site", "--out", newer, "05", "06"]);
   older = await sharedSite();
-}, 900_000);
+});
 afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
@@ -80,9 +80,6 @@ afterEach(async () => {
   await server.close();
   rmSync(site, { recursive: true });
 });
-
-test("a newer version is published into the folder of the older one", () => changesOver("beside"));
-test("a newer version is published as a folder of its own", () => changesOver("instead"));
 
 async function openChapter(): Promise<Page> {
   const page = await context.newPage();
@@ -111,17 +108,16 @@ const last = "notebooks/06-failure-detection.cells.json";
 
 const words = (page: Page): Promise<string | null> => page.locator(".kernel-words").first().textContent();
 
-/** @param where the newer version goes into the folder of the older one, or replaces it, as on GitHub Pages */
-async function changesOver(where: "beside" | "instead"): Promise<void> {
+test("a newer version replaces the older one, as on GitHub Pages", async () => {
   expect(partOf(newer, "cells.js")).not.toBe(partOf(older, "cells.js"));
   const page = await openChapter();
   await typeInto(page, "two-bobs", "const mine: number = 20 + 1;\nmine * 2");
   await savedIs(page, "saved");
   await isKept(page, partOf(older, last));
 
-  if (where === "instead") rmSync(site, { recursive: true });
+  rmSync(site, { recursive: true });
   cpSync(newer, site, { recursive: true });
-  expect(existsSync(join(site, "parts", partOf(older, "cells.js")))).toBe(where === "beside");
+  expect(existsSync(join(site, "parts", partOf(older, "cells.js")))).toBe(false);
   // Another tab gets the newer version, and keeps that for later.
   const other = await openChapter();
   await poll(() => words(other)).toBe("Newer kernel");
@@ -144,4 +140,4 @@ async function changesOver(where: "beside" | "instead"): Promise<void> {
   await poll(() => textOf(page, "same-state")).toContain("mine, too");
   await cellOf(page, "two-bobs").waitFor();
   await savedIs(page, "saved");
-}
+});

@@ -34,7 +34,7 @@ useBrowser();
 beforeAll(async () => {
   mkdirSync(folder);
   execFileSync(process.execPath, [join(repository, "app/bin/distlab.mjs"), "site", "--one-file", "5", "--out", folder]);
-}, 300_000);
+});
 afterAll(async () => {
   rmSync(parent, { recursive: true });
 });

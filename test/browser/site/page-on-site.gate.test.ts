@@ -33,7 +33,7 @@ afterAll(async () => {
   await files?.close();
 });
 beforeEach(async () => {
-  context = await newContext(browser, site);
+  context = await newContext(browser, site, { serviceWorkers: "block" });
 });
 afterEach(() => context.close());
 

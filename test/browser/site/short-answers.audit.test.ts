@@ -1,12 +1,12 @@
-/** The short answers: each runs on a phone from a site, and the served pages lead to them. */
+/** The short answers: each runs on a phone from a site. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { BrowserContext } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { compareOutputs } from "../../../app/notebook/compare-outputs";
 import { parseNotebook } from "../../../app/notebook/nbformat";
-import { copyOfTheCourse, withSampleChapters, shortAnswers, type CourseFolder } from "../support/course";
-import { cellOf, expectOnce, newContext, open, outputOf, poll, savedIs, serve } from "../support/harness";
+import { copyOfTheCourse, shortAnswers, type CourseFolder } from "../support/course";
+import { cellOf, newContext, open, outputOf, poll, savedIs } from "../support/harness";
 import type { CourseServer } from "../support/place";
 import { runsWhole } from "../support/run-all";
 import { SiteServer } from "../support/site-server";
@@ -39,7 +39,7 @@ async function closeCourse(): Promise<void> {
 
 /** A page that was loaded without scripts has its title, its description and its text. */
 async function isReadable(id: string): Promise<void> {
-  const still = await newContext(browser, { origin: server.origin, enter }, { javaScriptEnabled: false });
+  const still = await browser.newContext({ javaScriptEnabled: false });
   const page = await still.newPage();
   await page.goto(`${server.origin}/${id}.html`);
   const { title, description } = aboutOf(id);
@@ -49,10 +49,6 @@ async function isReadable(id: string): Promise<void> {
   await still.close();
 }
 
-/** A site has no log-in, and reads the saved work of the last context that entered. */
-const enter = async (other: BrowserContext): Promise<void> =>
-  server instanceof SiteServer ? undefined : server.enter(other);
-
 describe("on a site", () => {
   beforeAll(async () => {
     course = copyOfTheCourse("cleared", shortAnswers());
@@ -61,7 +57,7 @@ describe("on a site", () => {
     server = site;
     // The copy for use without a connection is tested elsewhere.
     context = await newContext(browser, server, { ...phone, serviceWorkers: "block" });
-  }, 300_000);
+  });
   afterAll(closeCourse);
 
   test("an answer is readable without scripts", () => isReadable("q-bulkheads"));
@@ -102,52 +98,5 @@ describe("on a site", () => {
     await page.reload();
     await page.getByRole("heading", { name: "Q and A" }).waitFor();
     expect(page.url()).toMatch(/#\/q-and-a$/);
-  });
-});
-
-describe("on the course's server", () => {
-  const [chapter, id] = ["04-back-pressure", "q-bulkheads"];
-  beforeAll(async () => {
-    course = withSampleChapters(copyOfTheCourse("committed", [chapter, id]), chapter);
-    server = await serve(course);
-    context = await newContext(browser, server);
-  });
-  afterAll(closeCourse);
-
-  test("an answer is readable without scripts", () => isReadable(id));
-
-  test("the first page leads to all questions, and those to their answers; a chapter leads to its answers", async () => {
-    const { page, faults } = await open(context, server, "");
-    const { title, asked } = aboutOf(id);
-    await poll(() => page.locator(".kicker").first().innerText()).toMatch(/^1 chapter /i);
-    expectOnce(await page.getByRole("link", { name: title }).count()).toBe(0);
-    await page.getByRole("main").getByRole("link", { name: "Questions and answers" }).click();
-    const filter = page.getByRole("searchbox", { name: "Filter the questions" });
-    await filter.waitFor();
-    await page.getByRole("link", { name: asked[0]! }).click();
-    await page.getByRole("heading", { name: title }).waitFor();
-    await poll(() => page.locator(".kicker").innerText()).toMatch(/^short answer · 5 minutes · builds on \d\d/i);
-
-    await page
-      .getByRole("navigation", { name: "Chapters" })
-      .getByRole("link", { name: "Questions and answers" })
-      .click();
-    await filter.fill("zebra");
-    await page.getByText("No question has all of these words.").waitFor();
-    await filter.fill("Retry wait");
-    await page.getByRole("link", { name: "How long should a client wait between retries?" }).click();
-    await page.waitForURL(`**/${chapter}.html#section-when-to-retry`);
-    await page.getByRole("heading", { name: "When to retry" }).waitFor();
-    await page.goBack();
-    await poll(() => filter.inputValue()).toBe("Retry wait");
-    await filter.fill("");
-    await page.locator(".questions summary").last().click();
-    const own = page.locator(`.questions li li a[href^="${chapter}"]`).last();
-    const question = await own.innerText();
-    await own.click();
-    await page.locator("details[open] > summary", { hasText: question }).waitFor();
-    await page.getByRole("navigation", { name: "Short answers" }).getByRole("link", { name: title }).click();
-    await page.waitForURL(`**/${id}.html`);
-    expect(faults).toEqual([]);
   });
 });

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { hasOwnLines } from "../../../lib/course/grading/feedback/select-report-parts";
 import { createRandom } from "../../../lib/sim/random";
 import { firstFailure } from "../support/answer-lines";
-import { copyOfTheCourse } from "../support/course";
+import { exercisesOf } from "../support/course";
 import { launch, newContext, open, poll, scrollTo, serve } from "../support/harness";
 import { grading, root } from "../../grading/answers/both-ways";
 import { exercisesWithCode, mistakenLines, mistakenStep, wrongAnswersTo } from "../../grading/answers/mistakes";
@@ -86,7 +86,7 @@ test.each([
   "04-back-pressure/backoff-with-jitter",
   "14-raft-election/request-vote",
 ])("the first wrong answer to %s shows the line of its mistake within six clicks", async (id) => {
-  const [browser, course] = [await launch(), copyOfTheCourse("committed")];
+  const [browser, course] = [await launch(), exercisesOf(id.split("/")[0]!)];
   const server = await serve(course, true);
   try {
     const { page } = await open(await newContext(browser, server), server, id.split("/")[0]!);

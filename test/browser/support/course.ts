@@ -137,7 +137,7 @@ export function withSampleChapters(course: CourseFolder, ...ids: readonly string
 }
 
 /** Removes the cells that `isKept` rejects from each notebook of a course, so that it opens and compiles sooner. */
-export function cutDown(course: CourseFolder, isKept: (cellId: string) => boolean): CourseFolder {
+function cutDown(course: CourseFolder, isKept: (cellId: string) => boolean): CourseFolder {
   const cut = (): void => {
     const folder = join(course.path, "notebooks");
     for (const name of readdirSync(folder).filter((file) => file.endsWith(".ipynb"))) {
@@ -156,9 +156,11 @@ export function cutDown(course: CourseFolder, isKept: (cellId: string) => boolea
   };
 }
 
-/** These chapters of the course, with nothing but their titles and their exercises. */
+/** These chapters of the course, with nothing but their titles, their exercises and the section after those. */
 export const exercisesOf = (...chapters: readonly string[]): CourseFolder =>
-  cutDown(copyOfTheCourse("committed", chapters), (id) => /^(?:title$|exercises$|task-|file-of-|check-)/.test(id));
+  cutDown(copyOfTheCourse("committed", chapters), (id) =>
+    /^(?:title$|exercises$|interview$|task-|file-of-|check-)/.test(id),
+  );
 
 function clearOutputs(file: string): void {
   const notebook = JSON.parse(readFileSync(file, "utf8")) as Saved;

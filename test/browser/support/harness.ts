@@ -219,7 +219,7 @@ const missing = `(async () => {
 
 /** From now on the browser has only what it kept. */
 export async function loseConnection(page: Page): Promise<void> {
-  await vi.waitUntil(async () => (await page.evaluate(missing)) === 0, { timeout: 200_000, interval: 200 });
+  await vi.waitUntil(async () => (await page.evaluate(missing)) === 0, { timeout: waitLimitMs, interval: 200 });
   await page.context().setOffline(true);
   await page.reload();
 }

@@ -12,6 +12,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { WebSocketServer, type WebSocket } from "ws";
 import { chromiumFlags } from "./browser";
+import { waitLimitMs } from "./idle";
 import { reportPageError } from "./page-errors";
 
 /** Each browser's command line, without the address. WebKit needs Debian's webkit2gtk-driver, xvfb and xauth. */
@@ -41,8 +42,6 @@ const commands = {
 };
 
 export type Engine = keyof typeof commands;
-
-const timeoutMs = 60_000;
 
 /**
  * An open socket would keep a page out of the back/forward cache. While a page `isLeaving`, WebKit fails its downloads,
@@ -84,9 +83,9 @@ interface Message {
 }
 
 async function waitFor(what: string, ask: () => Promise<unknown>): Promise<void> {
-  const end = Date.now() + timeoutMs;
+  const end = Date.now() + waitLimitMs;
   while (!(await ask().catch(() => false))) {
-    if (Date.now() > end) throw new Error(`waited ${timeoutMs} ms for ${what}`);
+    if (Date.now() > end) throw new Error(`waited ${waitLimitMs} ms for ${what}`);
     await sleep(100);
   }
 }
@@ -156,7 +155,7 @@ export class Tab {
     const [page, id] = [this.#page!, (this.#lastId += 1)];
     const fail = (): void => void page.emit(`reply ${id}`, { failure: "the page was left" });
     page.once("close", fail).send(JSON.stringify({ id, expression }), (error) => error && fail());
-    const [reply] = (await once(page, `reply ${id}`, { signal: AbortSignal.timeout(timeoutMs / 2) })) as [Message];
+    const [reply] = (await once(page, `reply ${id}`, { signal: AbortSignal.timeout(waitLimitMs / 2) })) as [Message];
     page.off("close", fail);
     if (reply.failure !== undefined) throw new Error(`${expression} failed: ${reply.failure}`);
     return reply.value;

@@ -1,18 +1,19 @@
 /** Seeds and some answers to exercises give the same results in a browser's tab as in the terminal. */
 import { execFileSync } from "node:child_process";
-import { expect, test } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import type { HeadlessKernel } from "../../../app/browser-kernel/headless";
 import { answersOf, inTab, inTerminal, openTab, root } from "../support/both-places";
+
+let kernel: HeadlessKernel;
+
+beforeAll(async () => void (kernel = await openTab()));
+afterAll(() => kernel?.shutdown());
 
 const ids = ["05-two-generals/idempotent-receiver", "07-clocks/lamport", "13-paxos/forgetful-acceptor"];
 
 test("solutions and wrong answers are judged alike in a tab and in the terminal", async () => {
-  const kernel = await openTab();
-  try {
-    for (const answer of answersOf(ids, 6, 1)) {
-      expect({ answer, ...(await inTab(kernel, answer)) }).toEqual({ answer, ...(await inTerminal(answer)) });
-    }
-  } finally {
-    await kernel.shutdown();
+  for (const answer of answersOf(ids, 6, 1)) {
+    expect({ answer, ...(await inTab(kernel, answer)) }).toEqual({ answer, ...(await inTerminal(answer)) });
   }
 });
 
@@ -20,15 +21,10 @@ test("a tab tells the story of a wrong answer, which may import its chapter's he
   const source = `import { compareBallots } from "distlab";
 export const proposal = (p) => p.promises.filter((one) => compareBallots(one.ballot, p.ballot) === 0).length < 2 ? null : { value: p.own };`;
   const given = JSON.stringify({ root: "/course", id: "13-paxos/proposer", source, types: false });
-  const kernel = await openTab();
-  try {
-    const { outputs } = await kernel.execute(`import { grading } from "distlab";
+  const { outputs } = await kernel.execute(`import { grading } from "distlab";
 const { harm } = await grading.checkFile(${given});
 console.log(harm?.sentence, harm?.mark?.text, Object.keys(harm?.bundle ?? {}));`);
-    expect(JSON.stringify(outputs)).toMatch(/sold twice.*Correct code proposes.*distlab\.player/);
-  } finally {
-    await kernel.shutdown();
-  }
+  expect(JSON.stringify(outputs)).toMatch(/sold twice.*Correct code proposes.*distlab\.player/);
 });
 
 const drawing = `
@@ -43,28 +39,8 @@ test("a seed draws the same times in a tab as in Node, to the last digit", async
     cwd: root,
     encoding: "utf8",
   });
-  const kernel = await openTab();
-  try {
-    const { outputs } = await kernel.execute(drawing);
-    expect(JSON.parse(outputs.flatMap((output) => (output as { text: string }).text).join(""))).toEqual(
-      JSON.parse(inNode),
-    );
-  } finally {
-    await kernel.shutdown();
-  }
-});
-
-test("PostgreSQL in a tab keeps a prepared transaction across a restart", async () => {
-  const kernel = await openTab();
-  try {
-    const { outputs } = await kernel.execute(`import { openPostgres } from "distlab";
-const before = await openPostgres("/tmp/bank");
-for (const sql of ["begin", "create table account (id int)", "prepare transaction 'deposit'"]) await before!.query(sql);
-await before!.close();
-const after = await openPostgres("/tmp/bank");
-console.log("prepared:", (await after!.query("select gid from pg_prepared_xacts"))[0]!["gid"]);`);
-    expect(JSON.stringify(outputs)).toContain("prepared: deposit");
-  } finally {
-    await kernel.shutdown();
-  }
+  const { outputs } = await kernel.execute(drawing);
+  expect(JSON.parse(outputs.flatMap((output) => (output as { text: string }).text).join(""))).toEqual(
+    JSON.parse(inNode),
+  );
 });

@@ -1,6 +1,6 @@
 /** Chapters in a browser's tab: what their cells show there is what they show everywhere. */
 import { expect, test, vi } from "vitest";
-import { runChapters } from "../../notebooks/runs/run-chapters";
+import { runDistlab } from "../../notebooks/runs/run-distlab";
 
 /** A notebook for each thing that cells need from a kernel. */
 const notebookWith = {
@@ -15,8 +15,15 @@ const notebookWith = {
   incidents: "on-call",
 };
 
-test("in a browser every cell shows the same, but for one that needs processes", { timeout: 1_200_000 }, () => {
-  const { text } = runChapters(...Object.values(notebookWith), "--check", "--kernel", "browser", "--keep-going");
+test("in a browser every cell shows the same, but for one that needs processes", async () => {
+  const { text } = await runDistlab(
+    "run",
+    ...Object.values(notebookWith),
+    "--check",
+    "--kernel",
+    "browser",
+    "--keep-going",
+  );
   const failed = [...text.matchAll(/^ {2}cell (\S+) \[\d+\] (?:failed|shows a different output)/gm)].map(
     (match) => match[1],
   );
@@ -24,9 +31,9 @@ test("in a browser every cell shows the same, but for one that needs processes",
   expect(text.match(/^✗ /gm), text).toHaveLength(1);
 });
 
-test("chapter 05 shows the same in Firefox", { timeout: 600_000 }, () => {
+test("chapter 05 shows the same in Firefox", async () => {
   vi.stubEnv("FIREFOX", process.env["FIREFOX"] ?? "/usr/bin/firefox-esr");
-  const { status, text } = runChapters("05", "--check", "--kernel", "browser");
+  const { isOk, text } = await runDistlab("run", "05", "--check", "--kernel", "browser");
   vi.unstubAllEnvs();
-  expect(status, text).toBe(0);
+  expect(isOk, text).toBe(true);
 });

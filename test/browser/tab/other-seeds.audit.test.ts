@@ -2,13 +2,13 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { copyOfTheCourse } from "../support/course";
-import { runChapters } from "../../notebooks/runs/run-chapters";
+import { runDistlab } from "../../notebooks/runs/run-distlab";
 
 const chapter = "08-replication";
 const course = copyOfTheCourse("cleared", [chapter]);
 afterAll(() => course.remove());
 
-test("with other seeds, a chapter shows the same in a tab as in the terminal", () => {
+test("with other seeds, a chapter shows the same in a tab as in the terminal", async () => {
   const file = course.notebook(chapter);
   const notebook = JSON.parse(readFileSync(file, "utf8"));
   const before = JSON.stringify(notebook);
@@ -21,7 +21,7 @@ test("with other seeds, a chapter shows the same in a tab as in the terminal", (
   expect(JSON.stringify(notebook) === before, "the chapter's code has no seed").toBe(false);
   writeFileSync(file, JSON.stringify(notebook));
   for (const args of [["--write"], ["--check", "--kernel", "browser"]]) {
-    const { status, text } = runChapters(file, ...args);
-    expect(status, text).toBe(0);
+    const { isOk, text } = await runDistlab("run", file, ...args);
+    expect(isOk, text).toBe(true);
   }
 });

@@ -68,3 +68,16 @@ test("what is clicked, selected and scrolled before the script is there stays so
   await poll(() => page.evaluate("String(getSelection())")).toContain("This is cell 21");
   await context.close();
 });
+
+test("a linked cell is held in view while the chapter is laid out, and the browser reports no error", async () => {
+  const context = await newContext(browser, server);
+  // A ResizeObserver's loop is an error event without an exception, which Playwright does not report.
+  await context.addInitScript("self.errors = []; addEventListener('error', ({ message }) => errors.push(message))");
+  const page = await context.newPage();
+  await page.goto(`${server.origin}/01-a-long-chapter.html#cell-cell-3`);
+  await rendered(page);
+  expectOnce(await page.evaluate("errors")).toEqual([]);
+  const { y } = (await page.locator('[data-cell="cell-3"]').boundingBox())!;
+  expect([y > 0, y < 100]).toEqual([true, true]);
+  await context.close();
+});

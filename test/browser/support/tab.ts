@@ -50,10 +50,21 @@ export type Engine = keyof typeof commands;
 const remoteScript = (address: string): string => `if (self === top) {
   const $ = (selector) => document.querySelector(selector);
   const unsent = [];
-  let socket, isLeaving, lastCommand;
+  let socket, isLeaving, lastCommand, lastResized, resizedAtMs;
   const send = (message) => (socket?.readyState === 1 ? socket.send(JSON.stringify(message)) : unsent.push(message));
-  // In a file, WebKit gives only "Script error.", so the last command says when it happened.
-  const report = (error) => send({ pageError: [error, error?.stack, "last command: " + lastCommand].join("\\n") });
+  // In a file, WebKit gives only "Script error.", also for a ResizeObserver's loop, so the report says what came before.
+  const report = (error) => {
+    const resized = "last resized, " + Math.round(performance.now() - resizedAtMs) + " ms before: " + lastResized;
+    send({ pageError: [error, error?.stack, "last command: " + lastCommand, resized].join("\\n") });
+  };
+  self.ResizeObserver = class extends ResizeObserver {
+    constructor(callback) {
+      super((entries, observer) => {
+        [lastResized, resizedAtMs] = [entries.map(({ target }) => target.className), performance.now()];
+        callback(entries, observer);
+      });
+    }
+  };
   addEventListener("error", ({ error, message }) => report(error ?? message));
   addEventListener("unhandledrejection", ({ reason }) => {
     if (!isLeaving || !/Importing a module script failed|there is no connection/.test(reason)) report(reason);

@@ -49,11 +49,21 @@ function holdInView(findElement: () => HTMLElement | null, offset?: number): voi
     layOutTo(element);
     scrollBelowToolbar(element, offset);
   };
-  const observer = new ResizeObserver(scrollToElement);
+  let nextFrame = 0;
+  const observer = new ResizeObserver(([entry]) => {
+    scrollToElement();
+    const { target, borderBoxSize } = entry!;
+    if (Math.abs(target.getBoundingClientRect().height - borderBoxSize[0]!.blockSize) < 0.01) return;
+    // `scrollToElement` has changed the height. If `target` were still observed in this frame, the browser would
+    // report a "ResizeObserver loop" as an uncaught error.
+    observer.unobserve(target);
+    nextFrame = requestAnimationFrame(() => observer.observe(target));
+  });
   const events = ["wheel", "touchstart", "pointerdown", "keydown"] as const;
   const timer = setTimeout(() => releaseHold(), holdDurationMs);
   releaseHold = () => {
     observer.disconnect();
+    cancelAnimationFrame(nextFrame);
     clearTimeout(timer);
     for (const event of events) removeEventListener(event, releaseHold, true);
     releaseHold = () => {};

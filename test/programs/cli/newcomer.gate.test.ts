@@ -16,9 +16,9 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { env, root } from "./built";
 import { blocksOf, patched } from "./manual-steps";
 
-const root = join(import.meta.dirname, "../../..");
 const outside = realpathSync(mkdtempSync(join(tmpdir(), "distlab-newcomer-")));
 const clone = join(outside, "distlab");
 const read = (path: string): string => readFileSync(join(root, path), "utf8").replaceAll("\r\n", "\n");
@@ -36,13 +36,10 @@ describe.each([
   ["a folder of the clone", join(clone, "test")],
   ["a folder outside the clone", outside],
 ])("in %s", (_place, cwd) => {
-  // All commands find and check a file in the same way, so the other places type only `explore`.
-  const typesAll = cwd === clone;
-
   /** Runs a command, which must neither complain nor warn. */
   function type(line: string): { status: number | null; stdout: string } {
     const args = [join(clone, "app/dist/cli/main.js"), ...line.split(" ")];
-    const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: "utf8" });
+    const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, env, encoding: "utf8" });
     expect(stdout + stderr).not.toMatch(/never began|TypeScript says|^error: |^! /m);
     return { status, stdout };
   }
@@ -55,15 +52,15 @@ describe.each([
   function follow(name: string, first: string, steps: ReturnType<typeof blocksOf>, isCumulative: boolean) {
     const results: ReturnType<typeof type>[] = [];
     let text = first;
-    let isSkipped = false;
     for (const step of steps) {
       if (step.kind === "diff") text = patched(isCumulative ? text : first, step.text);
       writeFileSync(join(cwd, name), text);
       for (const [, line] of step.text.matchAll(/^npx distlab (.*)/gm)) {
-        isSkipped = !typesAll && !line!.startsWith("explore");
-        if (!isSkipped) results.push(type(line!));
+        // The type check takes most of the time. The root has it for each version, and each other place for the first.
+        const checksTypes = cwd === clone || results.length === 0;
+        results.push(type(checksTypes ? line! : `${line} --no-types`));
       }
-      if (step.kind === "text" && !isSkipped)
+      if (step.kind === "text")
         for (const part of step.text.split("…")) expect(results.at(-1)!.stdout).toContain(part.trim());
     }
     return results.map(({ status }) => status);
@@ -78,11 +75,11 @@ describe.each([
   test("the tutorial's election holds, and fails after each of its changes", () => {
     const [, file, ...steps] = blocksOf(read("docs/tutorial.md").split("## Write your own")[0]!);
     expect(file!.text).toBe(read("app/cli/template/protocol.ts"));
-    expect(follow("protocol.ts", file!.text, steps, false)).toEqual(typesAll ? [0, 0, 1, 1, 1] : [0, 1, 1]);
+    expect(follow("protocol.ts", file!.text, steps, false)).toEqual([0, 0, 1, 1, 1]);
   });
 
   test("the commands for Kafka print what its page shows", () => {
     const steps = blocksOf(read("docs/kafka.md"));
-    expect(follow("kafka.ts", steps.pop()!.text, steps, true)).toEqual(typesAll ? [1, 1, 1, 0] : [1]);
+    expect(follow("kafka.ts", steps.pop()!.text, steps, true)).toEqual([1, 1, 1, 0]);
   });
 });

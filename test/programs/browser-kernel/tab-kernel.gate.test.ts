@@ -200,7 +200,7 @@ test("the solutions are fetched for a call of capstone alone, and once for each 
 });
 
 test("an exercise can be played before any cell has run", async () => {
-  const fresh = new TabKernel(builtFiles);
+  const fresh = new TabKernel(builtFiles, { compiler });
   await fresh.executeSilently('import "distlab";');
   const answer = await fresh.ask("distlab.begin-exercise", { exercise: "13-paxos/forgetful-acceptor" });
   fresh.close();
@@ -216,13 +216,13 @@ test.each(["exercises.json", "compile.js"])(
       return builtFiles.text(name);
     };
     const files = { ...builtFiles, text };
-    const fresh = new TabCompiler(files);
+    const fresh = lost === "compile.js" ? new TabCompiler(files) : compiler;
     const [root, id] = [join(import.meta.dirname, "../../.."), "05-two-generals/idempotent-receiver"];
     const solution = readFileSync(join(root, `solutions/${id}.ts`), "utf8");
     await expect(checkInTab(files, fresh, id, solution)).rejects.toThrow(`${lost} could not be loaded`);
     isLost = false;
     expect(await checkInTab(files, fresh, id, solution)).toMatchObject({ passed: true });
-    fresh.close();
+    if (fresh !== compiler) fresh.close();
   },
 );
 

@@ -81,7 +81,7 @@ test("a script is carried out, the history is judged, and nothing is left", asyn
   expect(out).toMatch(/acknowledged journal entries are there\n$/);
   expect(error).toContain("> crash leader");
   expect([exitCode, left]).toEqual([0, false]);
-}, 120_000);
+});
 
 test("the merged trace and a player that needs nothing else are written; --json says what came of it", async () => {
   const { exitCode, out } = await run("chang-roberts", ["wait for leader"], { trace: "t", json: true, keep: true });
@@ -93,7 +93,7 @@ test("the merged trace and a player that needs nothing else are written; --json 
   expect(readFileSync(join(folder, "t.html"), "utf8")).toMatch(/^<!doctype html>.*chang-roberts, real processes/);
   expect(existsSync(join(folder, ".distlab/clusters"))).toBe(true);
   rmSync(folder, { recursive: true });
-}, 120_000);
+});
 
 test("an interruption ends a wait at once, with all processes and all files", async () => {
   const started = performance.now();
@@ -102,19 +102,19 @@ test("an interruption ends a wait at once, with all processes and all files", as
   });
   expect([exitCode, left]).toEqual([130, false]);
   expect(performance.now() - started).toBeLessThan(100_000);
-}, 120_000);
+});
 
 test("a script with a mistake does nothing, and the line is named", async () => {
   let told = "";
   const bad = run("bully", ["wait 10ms", "explode A"], {}, (error) => (told = error));
   await expect(bad).rejects.toThrow("line 2, explode A: there is no command explode; help lists them");
   expect(told).toBe("");
-}, 120_000);
+});
 
 test("what cannot be carried out ends the script with its line", async () => {
   await expect(run("bully", ["resume A"])).rejects.toThrow("line 1, resume A: A is not paused");
   await expect(run("bully", [], { script: "nowhere" })).rejects.toThrow("--script nowhere cannot be read");
-}, 120_000);
+});
 
 test("a protocol that is none, and a number that is not allowed, are wrong usage", async () => {
   const { type } = commandLine();

@@ -62,6 +62,8 @@ export interface CommandLineOptions {
   readonly learner?: string;
   /** The course that the commands belong to, while they are typed in the temporary folder. Default: that folder. */
   readonly course?: string;
+  /** The folder in which the commands are typed. Default: the temporary folder. */
+  readonly cwd?: string;
   /** Default: a `FakeKernel`. */
   readonly startKernel?: (wanted: KernelRequest) => Promise<Kernel>;
 }
@@ -87,7 +89,7 @@ export function commandLine(options: CommandLineOptions = {}) {
     const context: Context = {
       root: options.course ?? root,
       learner: join(root, options.learner ?? "."),
-      cwd: root,
+      cwd: options.cwd ?? root,
       environment,
       out: new Writer(out, environment),
       error: new Writer(error, environment),

@@ -110,7 +110,7 @@ beforeAll(() => {
   symlinkSync(join(cwd, "claims"), join(cwd, "node_modules/claims"), "junction");
   for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
   ({ hiding } = typeErrorsOf("main.ts", {}, { cwd, root: join(import.meta.dirname, "../../..") } as Context));
-}, 60_000);
+});
 afterAll(() => rmSync(cwd, { recursive: true, force: true }));
 
 const messagesIn = (...names: string[]): string[] =>

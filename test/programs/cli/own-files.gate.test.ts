@@ -3,12 +3,12 @@ import { execFile } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { afterAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import { createProgressLogger } from "../../../app/cli/user-file/run";
 import { Writer } from "../../../app/cli/terminal";
+import { env, main } from "./built";
 import { TextSink } from "./fakes";
 
-const main = join(import.meta.dirname, "../../../app/dist/cli/main.js");
 const folder = realpathSync(mkdtempSync(join(tmpdir(), "distlab-files-")));
 afterAll(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
 
@@ -21,7 +21,7 @@ function write(files: Record<string, string>): void {
 
 const node = (cwd: string, ...args: string[]) =>
   new Promise<{ status: unknown; text: string }>((resolve) => {
-    execFile(process.execPath, args, { cwd }, (error, out, err) =>
+    execFile(process.execPath, args, { cwd, env }, (error, out, err) =>
       resolve({ status: error?.code ?? 0, text: out + err }),
     );
   });
@@ -34,6 +34,20 @@ const protocol = { name: "clock", members: ["A"], onMessage() {},
 const few = always("few ticks", (world) => world.state("A").ticks < 1e9);
 ${more || "export default { protocol, properties: [few] };"}`;
 
+/** The watchdog waits 10 s, so these commands start before the other cases, and the last cases read their results. */
+const endless = new Map<string, ReturnType<typeof type>>();
+const endlessCommands = ["run", "seeds --jobs 1"];
+beforeAll(() => {
+  // It waits without taking the processor.
+  write({
+    "endless.ts": clock(
+      "for (const cell = new Int32Array(new SharedArrayBuffer(4)); ; ) Atomics.wait(cell, 0, 0, 50);",
+    ),
+  });
+  for (const command of endlessCommands) endless.set(command, type(`${command} --no-types endless.ts`));
+  return () => Promise.all(endless.values());
+});
+
 test("what stands beside the default export is refused", async () => {
   write({
     "beside.ts": clock(
@@ -42,7 +56,7 @@ test("what stands beside the default export is refused", async () => {
     ),
   });
   for (const command of ["run", "explore --json", "seeds --seeds 2"]) {
-    const { status, text } = await type(`${command} beside.ts`);
+    const { status, text } = await type(`${command} --no-types beside.ts`);
     expect(status).toBe(1);
     expect(text).toMatch(/`faults` would not be read.*`safety` would not be checked/s);
   }
@@ -79,20 +93,6 @@ test("a run in which time never advances fails, and is not drawn", async () => {
     expect([status, text.length < 1000]).toEqual([1, true]);
     expect(text).toContain("Time never advances beyond 5 ms");
   }
-});
-
-describe("a handler that never returns is named, with its line", () => {
-  test.concurrent.each(["run", "seeds --jobs 1"])("by %s", async (command) => {
-    // It waits without taking the processor.
-    const wait = "for (const cell = new Int32Array(new SharedArrayBuffer(4)); ; ) Atomics.wait(cell, 0, 0, 50);";
-    const file = `endless-${command[0]}.ts`;
-    write({ [file]: clock(wait) });
-    const { status, text } = await type(`${command} ${file}`);
-    expect(status).toBe(1);
-    expect(text).toContain(`clock: onTimer(tick) on node A has not returned after 10 s (line 4 of ${file})`);
-    expect(text).not.toContain("debugger");
-    if (command !== "run") expect(text).toContain(`npx distlab seeds ${file} --from 1 --seeds 1`);
-  });
 });
 
 const lease = `import { always } from "distlab/core";
@@ -166,4 +166,12 @@ test("new takes a folder that looks empty, names what is in another, and leaves 
     status: 0,
     text: "",
   });
+});
+
+test.each(endlessCommands)("a handler that never returns is named, with its line, by %s", async (command) => {
+  const { status, text } = await endless.get(command)!;
+  expect(status).toBe(1);
+  expect(text).toContain("clock: onTimer(tick) on node A has not returned after 10 s (line 4 of endless.ts)");
+  expect(text).not.toContain("debugger");
+  if (command !== "run") expect(text).toContain("npx distlab seeds endless.ts --from 1 --seeds 1");
 });

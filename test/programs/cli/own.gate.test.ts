@@ -1,34 +1,15 @@
 /** A protocol of one's own with the built command line: the templates, and what a file can get wrong. */
-import { spawn, spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { spawn } from "node:child_process";
+import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
+import { env, main, root } from "./built";
 import { blocksOf, patched } from "./manual-steps";
-
-const root = join(import.meta.dirname, "../../..");
-const main = join(root, "app/dist/cli/main.js");
-const outside = mkdtempSync(join(tmpdir(), "distlab-own-"));
-const project = join(outside, "my-protocol");
-const read = (path: string): string => readFileSync(path, "utf8").replaceAll("\r\n", "\n");
-const template = read(join(root, "app/cli/template/protocol.ts"));
+import { misspelt, outside, project, read, refusalOf, template, type, typeWith } from "./own-project";
 
 // The section on sequential code runs with the examples.
 const tutorial = read(join(root, "docs/tutorial.md")).split("## Write it as sequential code")[0]!;
 const blocks = blocksOf(tutorial);
-
-function type(line: string, cwd = project) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [main, ...line.split(" ")], { cwd, encoding: "utf8" });
-  return { status, stdout, stderr };
-}
-
-function typeWith(text: string, line: string) {
-  writeFileSync(join(project, "mine.ts"), text);
-  return type(`${line} mine.ts`);
-}
-
-beforeAll(() => expect(type("new my-protocol", outside)).toMatchObject({ status: 0, stderr: "" }));
-afterAll(() => rmSync(outside, { recursive: true, force: true, maxRetries: 5 }));
 
 test("seeds finds the split vote as a deadlock, and draws it with --trace", () => {
   const withGoal = template.replaceAll("sometimes", "canAlwaysReach").replace("[100, 300]", "[100, 100]");
@@ -70,12 +51,12 @@ test("the tutorial's bank takes the money twice", () => {
 
 test("a seed that failed is drawn by run, and the project's test fails with the shortest run", () => {
   const forgetful = template.replace("out.save({ votedFor: from });", "");
-  const { status, stdout } = typeWith(forgetful, "run --seed 168");
+  const { status, stdout } = typeWith(forgetful, "run --seed 168 --no-types");
   expect(status).toBe(1);
   expect(stdout).toMatch(/VIOLATION.*A and C lead/);
   const failed = typeWith(
     read(join(project, "protocol.test.ts")).replace("explore(setup)", 'explore({ ...setup, knockedOut: ["save"] })'),
-    "run",
+    "run --no-types",
   );
   expect(failed.status).toBe(1);
   expect(failed.stdout).toContain("at most one leader: violated after 8 steps");
@@ -104,26 +85,13 @@ test.each([
   expect(stdout + stderr).toMatch(expected);
 });
 
-const misspelt = `import { basename } from "node:path";
-import { everyStep } from "distlab/core";
-import type { Protocol } from "distlab";
-type State = { term: number };
-const A: Protocol<State, null, "tick"> = {
-  name: basename(process.cwd()),
-  start: (_self, _saved, out) => (out.setTimer("tick", [1, 1]), { term: 1 }),
-  onTimer: (state) => void (state.term = 0),
-  onMessage() {},
-};
-const rises = everyStep("a term rises", (state: State) => state.trem, (before, after) => after > before);
-export default { protocol: { A }, properties: [rises] };
-`;
-
-test.each(["explore", "seeds", "run"])("%s stops at a misspelt field, and names nothing of Node", (command) => {
-  const { status, stdout, stderr } = typeWith(misspelt, command);
+test("explore and seeds stop at a misspelt field, and name nothing of Node", async () => {
+  const { status, stdout, stderr } = typeWith(misspelt, "seeds");
   expect([status, stdout]).toEqual([1, ""]);
   expect(stderr).toMatch(
     /^error: mine\.ts was not checked.*\n {2}mine\.ts:11: Property 'trem' does not.*\n.*--no-types.*\n$/,
   );
+  expect(await refusalOf("mine.ts")).toBe(stderr);
 });
 
 test.each([
@@ -133,13 +101,6 @@ test.each([
   const { status, stdout } = typeWith(misspelt, `${command} --no-types --json`);
   expect(JSON.parse(stdout)).toMatchObject({ ...report, holds: false, doubts: [expect.stringContaining("undecided")] });
   expect(status).toBe(1);
-});
-
-test("explore only prints the errors of untyped code", () => {
-  const untyped = template
-    .replace("World<State>", "World")
-    .replace("isLeader(world.state(node))", "world.state(node)?.votes.length > 1");
-  expect(typeWith(untyped, "explore")).toMatchObject({ status: 0, stderr: expect.stringMatching(/^TypeScript says/) });
 });
 
 test("run stops a program with a slip before it runs", () => {
@@ -182,19 +143,7 @@ export default { protocol, properties: [always("one leader", (w) => !(w.state("A
   },
 );
 
-test("a JavaScript file needs types or --no-types, unless it states no claim of its own", () => {
-  const exploring = (options: string, flags = "") => {
-    const text = `import * as lib from "distlab";\nexport default { protocol: lib.changRoberts({ members: 2 }), ${options} };`;
-    writeFileSync(join(project, "mine.js"), text);
-    return type(`explore mine.js${flags}`);
-  };
-  const claim = 'properties: [lib.always("no leader", (world) => !world.state("A").leadr)]';
-  expect(exploring(claim)).toMatchObject({ status: 1, stderr: expect.stringMatching(/mine\.js:2: .*in TypeScript/) });
-  expect(exploring(claim, " --no-types").status).toBe(0);
-  expect(exploring("")).toMatchObject({ status: 0, stderr: "" });
-});
-
-test("explore gives the errors of the project's tsc, also in an imported file, and no others", () => {
+test("explore gives the errors of the project's tsc, also in an imported file, and no others", async () => {
   const files = {
     "imported.ts": misspelt,
     "globals.ts": "declare const extraDrops: number | undefined;",
@@ -205,50 +154,8 @@ export default { ...setup, faults: bounds };`,
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(project, name), text);
   onTestFinished(() => Object.keys(files).forEach((name) => rmSync(join(project, name))));
-  expect(type("explore importer.ts").stderr).toMatch(
+  expect(await refusalOf("importer.ts")).toMatch(
     /^error: .*\n {2}imported\.ts:11: Property 'trem'.*\n.*--no-types.*\n$/,
-  );
-});
-
-test.each([{}, { target: "es2025", lib: ["es2025"] }])("explore invents no error from the options %j", (options) => {
-  const folder = join(project, "newer");
-  mkdirSync(folder);
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const compilerOptions = { strict: true, skipLibCheck: true, types: [], ...options };
-  writeFileSync(join(folder, "tsconfig.json"), JSON.stringify({ compilerOptions }));
-  const source = misspelt.replace(/^.*/, "").replace("basename(process.cwd())", 'String(["a"].includes("a"))');
-  writeFileSync(join(folder, "mine.ts"), source);
-  expect(type("explore newer/mine.ts").stderr).toMatch(
-    /^error: .*\n {2}newer.mine\.ts:11: Property 'trem'.*\n.*--no-types.*\n$/,
-  );
-});
-
-test("explore judges a referenced project by that project's options", () => {
-  const options = {
-    composite: true,
-    module: "esnext",
-    moduleResolution: "bundler",
-    skipLibCheck: true,
-    types: [],
-  };
-  const files = {
-    "core/tsconfig.json": JSON.stringify({ compilerOptions: { ...options, strict: false } }),
-    "core/twice.ts": "export const twice = (n) => 2 * n;",
-    "app/tsconfig.json": JSON.stringify({
-      compilerOptions: { ...options, target: "es2022", strict: true },
-      references: [{ path: "../core" }],
-    }),
-    "app/mine.ts": misspelt
-      .replace(/^.*/, 'import { twice } from "../core/twice";')
-      .replace("basename(process.cwd())", "String(twice(1))"),
-  };
-  for (const folder of ["core", "app"]) {
-    mkdirSync(join(project, folder));
-    onTestFinished(() => rmSync(join(project, folder), { recursive: true }));
-  }
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(project, name), text);
-  expect(type("explore app/mine.ts").stderr).toMatch(
-    /^error: .*\n {2}app.mine\.ts:11: Property 'trem'.*\n.*--no-types.*\n$/,
   );
 });
 

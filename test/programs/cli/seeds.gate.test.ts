@@ -3,11 +3,9 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { checkSeeds, brokenProtocols, swarm } from "distlab";
 import { expect, onTestFinished, test } from "vitest";
-
-const main = fileURLToPath(new URL("../../../app/dist/cli/main.js", import.meta.url));
+import { env, main } from "./built";
 
 function type(text: string, ...flags: string[]) {
   const folder = mkdtempSync(join(tmpdir(), "distlab-seeds-"));
@@ -15,6 +13,7 @@ function type(text: string, ...flags: string[]) {
   const file = join(folder, "check.ts");
   writeFileSync(file, text);
   const { status, stdout, stderr } = spawnSync(process.execPath, [main, "seeds", file, "--no-types", ...flags], {
+    env,
     encoding: "utf8",
   });
   return { status, stdout, stderr: stderr.replaceAll(file, "check.ts") };

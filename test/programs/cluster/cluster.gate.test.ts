@@ -80,7 +80,7 @@ test("a leader is killed under load, comes back, and one trace tells all of it",
   const terms = snapshots(run).filter(({ node }) => node === first);
   expect((terms.at(-1)!.state as { currentTerm: number }).currentTerm).toBeGreaterThan(1);
   expect(spaceTime(run, { maxEvents: 100 }).toSvg()).toContain("<svg");
-}, 120_000);
+});
 
 test("nobody hears what the trace of a killed sender does not tell", async () => {
   const cluster = await start("raft", 3);
@@ -100,7 +100,7 @@ test("nobody hears what the trace of a killed sender does not tell", async () =>
   const heard = events.filter(({ kind }) => kind === "deliver");
   expect(heard.length).toBeGreaterThan(200);
   expect(heard.filter(({ from, id }) => !sent.has(`${from} ${id}`))).toEqual([]);
-}, 120_000);
+});
 
 /** Until the test ends, this process takes its system for another one. */
 function pretend(platform: NodeJS.Platform): void {
@@ -112,26 +112,22 @@ function pretend(platform: NodeJS.Platform): void {
 test.each([
   ["by a signal", process.platform],
   ["as on Windows, which has no such signal", "win32"],
-] as const)(
-  "a leader that is paused %s is replaced, and follows when it goes on",
-  async (_how, platform) => {
-    pretend(platform);
-    const cluster = await start("raft-election", 3);
-    await until(cluster, () => leader(cluster) !== undefined);
-    const first = leader(cluster)!;
-    cluster.pause(first);
-    await until(cluster, () => leader(cluster) !== undefined && leader(cluster) !== first);
-    const term = (): number => Number(cluster.member(first)!.status!.nodes[first]!.view.fields!["term"]);
-    const old = term();
-    cluster.resume(first);
-    await until(cluster, () => term() > old);
-    expect(() => cluster.resume(first)).toThrow(`${first} is not paused`);
-    await cluster.end(true);
-    const kinds = (await cluster.mergedTrace()).trace.events.map(({ kind }) => kind);
-    expect(kinds.filter((kind) => kind === "pause" || kind === "resume")).toEqual(["pause", "resume"]);
-  },
-  120_000,
-);
+] as const)("a leader that is paused %s is replaced, and follows when it goes on", async (_how, platform) => {
+  pretend(platform);
+  const cluster = await start("raft-election", 3);
+  await until(cluster, () => leader(cluster) !== undefined);
+  const first = leader(cluster)!;
+  cluster.pause(first);
+  await until(cluster, () => leader(cluster) !== undefined && leader(cluster) !== first);
+  const term = (): number => Number(cluster.member(first)!.status!.nodes[first]!.view.fields!["term"]);
+  const old = term();
+  cluster.resume(first);
+  await until(cluster, () => term() > old);
+  expect(() => cluster.resume(first)).toThrow(`${first} is not paused`);
+  await cluster.end(true);
+  const kinds = (await cluster.mergedTrace()).trace.events.map(({ kind }) => kind);
+  expect(kinds.filter((kind) => kind === "pause" || kind === "resume")).toEqual(["pause", "resume"]);
+});
 
 test("a cut keeps servers apart until it is mended, and a slow link slows", async () => {
   const cluster = await start("raft", 3);
@@ -163,7 +159,7 @@ test("a cut keeps servers apart until it is mended, and a slow link slows", asyn
         : [],
     );
   expect(Math.max(...slowed)).toBeGreaterThanOrEqual(29);
-}, 120_000);
+});
 
 test("when it ends, no process is left, paused ones neither", async () => {
   const cluster = await start("bully", 3);
@@ -172,7 +168,7 @@ test("when it ends, no process is left, paused ones neither", async () => {
   expect(pids.map(isAlive)).toEqual([true, true, true]);
   await cluster.end(false);
   expect(pids.map(isAlive)).toEqual([false, false, false]);
-}, 120_000);
+});
 
 test("a server whose disk lost what it had confirmed does not come back, and says why", async () => {
   const cluster = await start("raft", 3);
@@ -189,7 +185,7 @@ test("a server whose disk lost what it had confirmed does not come back, and say
   );
   const before = cluster.completedOperations;
   await until(cluster, () => cluster.completedOperations > before + 20);
-}, 120_000);
+});
 
 test("a torn end of a save file is cut off, and the server catches up", async () => {
   const cluster = await start("raft", 3);
@@ -206,7 +202,7 @@ test("a torn end of a save file is cut off, and the server catches up", async ()
   const run = await cluster.mergedTrace();
   expect(run.trace.events.some((event) => event.kind === "condition" && /cuts 777 bytes/.test(event.what))).toBe(true);
   expect(judgeClientHistory(run.trace).holds).toBe(true);
-}, 120_000);
+});
 
 test("what cannot be done is refused, and nothing happens", async () => {
   const cluster = await start("bully", 3);
@@ -214,4 +210,4 @@ test("what cannot be done is refused, and nothing happens", async () => {
   await expect(cluster.startLoad(load)).rejects.toThrow("bully has no clients; raft has");
   expect(() => cluster.resolve("Z")).toThrow("there is no node Z, and none of that role; the nodes are A, B, C");
   await expect(start("nonsense", 3)).rejects.toThrow(/^protocol is nonsense; it must be one of raft,/);
-}, 120_000);
+});

@@ -24,7 +24,7 @@ test("each killed leader is followed by another, after its timeout; operations t
   expect([figures.verdict, figures.lost]).toEqual(["linearizable", 0]);
   expect(figures.journal).toBeGreaterThan(5);
   expect(figures.acknowledged).toBeGreaterThan(figures.journal);
-}, 90_000);
+});
 
 test("an option that is not allowed is refused by name, before anything runs", async () => {
   await expect(measureCluster({ nodes: 2 })).rejects.toThrow("nodes is 2; it must be a whole number from 3 to 9");

@@ -34,7 +34,7 @@ test("Raft is linearizable and loses nothing that it acknowledged, whatever happ
   expect(failures).toEqual([]);
   expect(judgement.acknowledged).toBeGreaterThan(100);
   expect(faultCounts.crash + faultCounts.pause + faultCounts.partition + faultCounts.isolate).toBeGreaterThan(2);
-}, 120_000);
+});
 
 test("the same seed plans the same blows, another seed others, and all of them end within the run", () => {
   const nodes = ["A", "B", "C", "D", "E"];

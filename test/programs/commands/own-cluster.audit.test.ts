@@ -13,7 +13,7 @@ test("a store that saves nothing is found out after a kill -9 from outside", asy
   expect(error).toContain("A ended: ");
   expect(out).toContain("not linearizable");
   expect(status).toBe(1);
-}, 120_000);
+});
 
 const till = (onMessage: string) => `import { always, sometimes } from "distlab/core";
 const till = { name: "till", start: () => ({ sum: 0 }),
@@ -28,7 +28,7 @@ test("any protocol runs with its clients, takes a message, and is judged by its 
   expect(error).toContain("till: took 9");
   expect(out).toMatch(/^till: (9|10)\n.*\n✗ at most 5: violated at \d+ ms.*\n✓ ann is answered: happened\n$/);
   expect(status).toBe(1);
-}, 120_000);
+});
 
 test("a file that cannot run is told so before any process starts", async () => {
   expect((await cluster("export const size = 3;", [])).error).toContain("exports neither a store nor a protocol");

@@ -46,7 +46,7 @@ describe("an installed etcd", needs("etcd", version !== ""), () => {
     const last = history.findLast(({ client }) => client === "reader")!;
     const wrong = history.map((entry) => (entry === last ? { ...last, result: "nobody wrote this" } : entry));
     expect(checkLinearizable(wrong, models.keyValue()).verdict).toBe("violation");
-  }, 60_000);
+  });
 });
 
 describe("the gateway", () => {

@@ -76,9 +76,11 @@ test.each([1, 2, 3, 4])("a link of form %i brings the code of its time, also whe
   }
 });
 
-const samples: { name: string; chapter: string; link: string; source: string }[] = formatsFrom(5).flatMap((format) =>
+const links: { name: string; chapter: string; link: string; source: string }[] = formatsFrom(5).flatMap((format) =>
   read(`test/formats/${format}/links.json`),
 );
+/** A release that did not change a chapter's code wrote the same links to it as the one before. */
+const samples = [...new Map(links.map((one) => [[one.chapter, one.link, one.source].join(" "), one])).values()];
 
 test.each(samples)("$name opens whole, even if every cell has other code and a new id", async (sample) => {
   const now = today(sample.chapter);

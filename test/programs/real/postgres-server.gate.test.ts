@@ -30,7 +30,7 @@ describe("a server at DISTLAB_POSTGRES", needs("PostgreSQL at DISTLAB_POSTGRES",
     await second.query(`commit prepared 'transfer-${process.pid}'`);
     expect(await second.query("select balance from account for update nowait")).toEqual([{ balance: 70 }]);
     await second.remove();
-  }, 60_000);
+  });
 
   test("a database that is removed is gone, with what was in doubt", async () => {
     const first = await openOnServer(join(folder, "gone"), address);
@@ -43,7 +43,7 @@ describe("a server at DISTLAB_POSTGRES", needs("PostgreSQL at DISTLAB_POSTGRES",
     await expect(second.query("select * from account")).rejects.toMatchObject({ code: "42P01" });
     expect(await second.query(`select 1 from pg_prepared_xacts where gid = 'gone-${process.pid}'`)).toEqual([]);
     await second.remove();
-  }, 60_000);
+  });
 });
 
 describe("an address", () => {

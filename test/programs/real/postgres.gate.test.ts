@@ -39,7 +39,7 @@ describe("a prepared transaction (PostgreSQL, embedded)", () => {
     expect(await third!.query("show max_prepared_transactions")).toEqual([{ max_prepared_transactions: "50" }]);
     await third!.remove();
     expect(existsSync(folder)).toBe(false);
-  }, 60_000);
+  });
 });
 
 test("a database without a folder answers questions about many rows", async () => {
@@ -53,4 +53,4 @@ test("a database without a folder answers questions about many rows", async () =
     { city: "Rome", sold: 1 },
   ]);
   await database!.close();
-}, 60_000);
+});

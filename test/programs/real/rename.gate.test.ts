@@ -12,12 +12,15 @@ function refusing(code: string, times: number) {
   return { move, calls };
 }
 
-test.each(["EPERM", "EACCES", "EBUSY"])("on Windows %s is waited out, though not for ever", async (code) => {
+test.each(["EPERM", "EACCES", "EBUSY"])("on Windows %s is waited out", async (code) => {
   const moment = refusing(code, 2);
   await renameWithRetries("new", "old", { platform: "win32", move: moment.move });
   expect(moment.calls.count).toBe(3);
-  const forever = refusing(code, Infinity);
-  await expect(renameWithRetries("new", "old", { platform: "win32", move: forever.move })).rejects.toThrow(code);
+});
+
+test("on Windows the waiting ends", async () => {
+  const forever = refusing("EBUSY", Infinity);
+  await expect(renameWithRetries("new", "old", { platform: "win32", move: forever.move })).rejects.toThrow("EBUSY");
 });
 
 test("what waiting does not cure is told at once", async () => {

@@ -9,7 +9,7 @@ import type { Recipe } from "./printed";
 
 const address = process.env["DISTLAB_POSTGRES"] ?? "";
 
-export const withServer = { ...needs("PostgreSQL at DISTLAB_POSTGRES", address !== ""), timeout: 120_000 };
+export const withServer = { ...needs("PostgreSQL at DISTLAB_POSTGRES", address !== "") };
 
 export type Request = (instance: Instance) => Promise<unknown>;
 

@@ -49,7 +49,7 @@ async function failOverTwice(listOnStandbys: string): Promise<unknown[]> {
   return ask(c, "select euros from deposits order by euros");
 }
 
-const options = { ...needs("PostgreSQL's server programs", hasServerPrograms), timeout: 120_000 };
+const options = { ...needs("PostgreSQL's server programs", hasServerPrograms) };
 
 test("with the list on all three servers, both deposits survive", options, async () => {
   expect(await failOverTwice(printedList)).toEqual([30, 50]);

@@ -16,7 +16,7 @@ async function connect(connectionString: string): Promise<Client> {
   return client;
 }
 
-const options = { ...needs("PostgreSQL's server programs", hasServerPrograms), timeout: 120_000 };
+const options = { ...needs("PostgreSQL's server programs", hasServerPrograms) };
 
 test("a retry of an interrupted commit waits for the standby, but not without its lock", options, async () => {
   const recipe = printedIn("05-two-generals");

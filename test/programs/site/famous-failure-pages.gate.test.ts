@@ -10,7 +10,7 @@ import { withChapterList } from "../../../app/site/pages";
 
 const root = join(import.meta.dirname, "../../..");
 
-test("each of the twelve has a page with its own title, words and picture", { timeout: 60_000 }, async () => {
+test("each of the twelve has a page with its own title, words and picture", async () => {
   const folder = mkdtempSync(join(tmpdir(), "distlab-previews-"));
   onTestFinished(() => rmSync(folder, { recursive: true, maxRetries: 5 }));
   const index = readFileSync(join(root, "app/page/index.html"), "utf8");

@@ -167,7 +167,7 @@ async function linksTo(name: string): Promise<object[]> {
   ]);
 }
 
-test("links to the first runs of the first chapters", { timeout: 120_000 }, async () => {
+test("links to the first runs of the first chapters", async () => {
   const links: object[] = [];
   for (const name of readdirSync(join(import.meta.dirname, "../../../notebooks")).filter((file) =>
     /^\d.*\.ipynb$/.test(file),

@@ -414,11 +414,13 @@ test("an answer that is a symbolic link is not missing, and --restore . leaves i
   expect(read(answer)).toBe("mine");
 });
 
-test.each(["", "/", "..", "../course/news", ".git", "exercises"])('--restore "%s" changes nothing', async (path) => {
+test("--restore changes nothing for a path that is empty, outside the course, or has only answers", async () => {
   commit("course", { news: "1" });
   run(".", "clone -q course mine");
   commit("mine", { [answer]: "mine", news: "mine" });
-  expect(await update("--restore", path)).toContain("nothing to restore");
+  const paths = ["", "/", "..", "../course/news", ".git", "exercises"];
+  const said = await update("--restore", ...paths);
+  for (const path of paths) expect(said).toContain(`  ${path}: nothing to restore`);
   expect([answer, "news"].map(read)).toEqual(["mine", "mine"]);
 });
 

@@ -79,10 +79,8 @@ describe("a copy of the first edition, without its history", () => {
     expect(existsSync(join(learner, "exercises/09-sharding/jump-inverted.ts"))).toBe(false);
     expect((await type("list")).out).toMatch(/09 .* 10 of \d+ points .*[1-9]\d*% done/);
     expect(record(".distlab/predictions.json")).toHaveProperty(["09-sharding/the-fifth", "answer"], "about 80 %");
-  });
 
-  test("the chapter is today's, and links to the learner's cell, which needs a name that is gone", async () => {
-    await type("import", sample);
+    // The chapter is today's, and links to the learner's cell, which needs a name that is gone.
     const places = { course: repository, learner };
     const copy = readFileSync((await new ChapterCopies(places).refresh("09-sharding.ipynb"))!, "utf8");
     const earlier = mine(`notebooks/${JSON.parse(copy).metadata.distlab.earlierCopy}.ipynb`);

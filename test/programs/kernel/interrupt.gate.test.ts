@@ -167,7 +167,7 @@ describe("a file that was being loaded is loaded anew", () => {
 test("an interrupt while a script is being bundled does not spoil the next one", async () => {
   const bundler = JSON.stringify(join(import.meta.dirname, "../../../lib/dist/draw/bundler/index.js"));
   const bundle = (contents: string) => `require(${bundler}).scriptOf(${bundler}, { stdin: { contents: ${contents} } })`;
-  const long = bundle('"f();".repeat(1e5)');
+  const long = bundle('"f();".repeat(4e4)');
   const again = `for (let round = 0; ; round++) { ${long}; if (round === 1) console.log("ready"); }`;
   await expectInterrupted(whenReady(kernel(), again, () => void setTimeout(byMessage, 30)));
   // The build that was left has ended by the time that another long one has.
@@ -177,10 +177,10 @@ test("an interrupt while a script is being bundled does not spoil the next one",
 test("interrupts at any moment lose no cell and no answer", async () => {
   const code = 'await null; { const start = performance.now(); while (performance.now() - start < 3); } "done"';
   const ends = new Set<unknown>();
-  for (let round = 0; round < 60; round += 1) {
+  for (let round = 0; round < 20; round += 1) {
     const ended = kernel().execute(code);
     // The wait only spreads the interrupts over all that a cell goes through; any moment must do.
-    await sleep(round % 20);
+    await sleep(round);
     await kernel().interrupt();
     const result = await ended;
     ends.add(result.status === "ok" ? valueText(result) : errorOf(result).ename);

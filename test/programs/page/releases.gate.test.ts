@@ -56,7 +56,10 @@ test.each(formatsFrom(2))("the record of format %i has each cell's code, and its
     const [then, now] = [released(chapter, format), today(chapter)];
     expect(then.cells.map(({ id, source }) => [id, source])).toEqual(cells.map(({ id, source }) => [id, source]));
     const ids = now.cells.map(({ id }) => id);
-    for (const { id } of cells) expect(ids).toContain(followAnchor(records, chapter, `cell-${id}`, now)?.cell);
+    // An address has no format, so the case of the first format that had it follows it.
+    const earlier = format === 2 ? [] : (keptPrograms[format - 2]!.notebooks[file] ?? []).map(({ id }) => id);
+    for (const { id } of cells.filter((cell) => !earlier.includes(cell.id)))
+      expect(ids).toContain(followAnchor(records, chapter, `cell-${id}`, now)?.cell);
   }
 });
 

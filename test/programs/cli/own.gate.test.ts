@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { env, main, root } from "./built";
+import { main, root } from "./built";
 import { blocksOf, patched } from "./manual-steps";
 import { misspelt, outside, project, read, refusalOf, template, type, typeWith } from "./own-project";
 

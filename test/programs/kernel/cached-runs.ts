@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { beforeAll, test } from "vitest";
+import { beforeAll } from "vitest";
 import { newFolder, root } from "./cache-folders";
 
 /** The user's cache, and a second copy of the course. */

@@ -7,7 +7,6 @@ import { problemIn } from "../../../lib/course/problems/link";
 import { roundDrawing } from "../../../lib/course/problems/practise";
 import { mark } from "../../../lib/course/problems/problem";
 import { formatsFrom } from "../../formats/versions";
-import { id } from "./stores";
 
 interface Round {
   readonly id: string;

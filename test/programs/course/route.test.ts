@@ -46,6 +46,6 @@ test.each([
 
 test("the length counts only the exercises of the main path", () => {
   const exercises = ["main", "deep"].map((id) => ({ id, minutes: 20 }));
-  const chapter = { minutes: 30, exercises, deeper: { exercises: ["deep"], predictions: [] } };
-  expect(totalMinutesOf([chapter, chapter])).toEqual({ reading: 60, withExercises: 100 });
+  const halfHour = { minutes: 30, exercises, deeper: { exercises: ["deep"], predictions: [] } };
+  expect(totalMinutesOf([halfHour, halfHour])).toEqual({ reading: 60, withExercises: 100 });
 });

@@ -21,7 +21,7 @@ export interface ExerciseOutline {
   readonly maxScore: number;
   readonly hints: readonly string[];
   readonly stages?: readonly Stage[] | undefined;
-  /** A hash of the exercise's file of checks. Without it, no verdict counts as one of older checks. */
+  /** A hash of the exercise's checks. Without it, no verdict counts as one of older checks. */
   readonly checksVersion?: string | undefined;
 }
 

@@ -14,7 +14,7 @@ import type { Cell } from "../../notebook/notebook";
 import { parseChapter } from "../../work/disk/chapter-file";
 import { listFilesBelow } from "../../work/disk/files";
 import { makeJudge } from "../bundle-judge";
-import { checksPaths } from "./references";
+import { checksPaths } from "../../course/references";
 import { hasOtherLayoutThan } from "../migrations/handout-layout";
 
 function textAt(root: string, path: string): string | null {

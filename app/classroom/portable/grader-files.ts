@@ -9,7 +9,7 @@ import { join, posix } from "node:path";
 import { packedHeaderPath, readChapterHeader } from "../../course/chapter-headers";
 import type { ZipInputFile } from "../zip";
 import entryFiles from "./entry-files.json";
-import { filesOfExercise, withReferences } from "./references";
+import { filesOfExercise, withReferences } from "../../course/references";
 
 const isCode = (path: string): boolean => /\.(js|cjs|mjs|ts|json)$/.test(path) && !path.endsWith(".d.ts");
 

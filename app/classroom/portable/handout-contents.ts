@@ -12,7 +12,7 @@ import { filesAt, generatedFolderPattern, picturesShownIn } from "../../course/p
 import { notebooksOf, readPublished } from "../../course/read-publication";
 import { solutionInFile } from "../../course/released-solutions";
 import entryFiles from "./entry-files.json";
-import { filesOfExercise, withReferences } from "./references";
+import { filesOfExercise, withReferences } from "../../course/references";
 
 /** The folders that have files of the course. No other folder is opened. */
 const courseFolders = [

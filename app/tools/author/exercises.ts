@@ -8,7 +8,7 @@ import { complaintLines, complaintLinesIn, stepSourcePath } from "../../course/l
 import { isTeachersChapter } from "../../course/notebook-ids";
 import { examine, problemsAmong } from "../mutants/examine";
 import { typeCheckMutants } from "../mutants/type-check";
-import { checksPaths } from "../../classroom/portable/references";
+import { checksPaths } from "../../course/references";
 import { multilineText } from "../../notebook/canonical";
 import { mainPathOf } from "../../notebook/going-deeper-sections";
 import { exerciseOf } from "../../notebook/exercise";

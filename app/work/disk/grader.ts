@@ -34,7 +34,7 @@ const createChecker = (folders: CourseFolders): ExerciseChecker<DiskCheckOptions
   async metadata(id) {
     // `difference` is a note on how the reference solution differs from other right answers.
     const { checks, kind, form, hints, difference, choices, stages } = grading.loadExercise(folders.course, id);
-    const checksVersion = checksVersionOf(grading.exerciseFiles(folders.course, id).checks);
+    const checksVersion = checksVersionOf(folders.course, id);
     return { kind, form, maxScore: grading.pointsOf({ checks }), hints, difference, choices, stages, checksVersion };
   },
   solution: (id) => readText(grading.exerciseFiles(folders.course, id).solution),

@@ -1,7 +1,6 @@
-/** Follows the imports and links between the course's files, so that a handout or a grader has only what it needs. */
-import { readFileSync } from "node:fs";
+/** Follows the imports and links between the course's files, to find what a handout, a grader or an exercise needs. */
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
-import { filesAt } from "../../course/published-files";
 
 export const filesOfExercise = (id: string): readonly string[] => [
   `exercises/${id}.ts`,
@@ -19,9 +18,11 @@ const referenceKinds = [
   },
 ] as const;
 
+type Files = Pick<ReadonlySet<string>, "has">;
+
 /** Those of `paths` that are in `all`, and every file in `all` that their imports and links lead to. */
-export function withReferences(root: string, all: ReadonlySet<string>, paths: readonly string[]): ReadonlySet<string> {
-  const reached = new Set(paths).intersection(all);
+export function withReferences(root: string, all: Files, paths: readonly string[]): ReadonlySet<string> {
+  const reached = new Set(paths.filter((path) => all.has(path)));
   for (const path of reached) {
     const kind = referenceKinds.find(({ file }) => file.test(path));
     if (kind === undefined) continue;
@@ -39,9 +40,13 @@ export function withReferences(root: string, all: ReadonlySet<string>, paths: re
   return reached;
 }
 
+/** The files in test/exercises/. Each is looked up when it is asked for, since listing them all takes too long for a check. */
+const exerciseFilesIn = (root: string): Files => ({
+  has: (path) =>
+    path.startsWith("test/exercises/") && existsSync(join(root, path)) && statSync(join(root, path)).isFile(),
+});
+
 /** The paths of an exercise's checks, and of the files that they import, apart from the library. */
-export const checksPaths = (
-  root: string,
-  id: string,
-  all: ReadonlySet<string> = new Set(filesAt(root, "test/exercises")),
-): readonly string[] => [...withReferences(root, all, [`test/exercises/${id}.checks.ts`])];
+export const checksPaths = (root: string, id: string, all: Files = exerciseFilesIn(root)): readonly string[] => [
+  ...withReferences(root, all, [`test/exercises/${id}.checks.ts`]),
+];

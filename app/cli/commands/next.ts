@@ -60,7 +60,9 @@ async function chooseRoute(name: string, context: Context): Promise<void> {
   if (route === undefined)
     throw new UsageError(`there is no route "${name}"; this course has ${routes.map(({ id }) => id).join(", ")}`);
   if (isFinished(route, progress)) throw new UsageError(`you have finished “${routeTitles[route.id]}” already`);
-  const at = new Date().toISOString();
+  // The newer choice wins a merge, and the stored one may come from a clock that is ahead.
+  const storedMs = [progress.route, progress.tour].map((stored) => Date.parse(stored?.at ?? "") || 0);
+  const at = new Date(Math.max(Date.now(), Math.max(...storedMs) + 1)).toISOString();
   const leavesTour = route.id !== "tour" && progress.tour?.current;
   await recordsOf(context).mergeProgress({
     route: { id: route.id, at },

@@ -129,6 +129,12 @@ test("next --route lists the routes, and next follows the one that is chosen", a
   });
 });
 
+test("next --route replaces a choice that was made by a clock that is ahead", async () => {
+  const at = "2999-01-01T00:00:00.000Z";
+  const { say } = learner({}, { progress: { route: { id: "tour", at }, tour: { current: "vote", done: [], at } } });
+  expect(await say("next", "--route", "raft")).toContain("route   A short cut to Raft");
+});
+
 test("on a short cut, its lab follows its last chapter, and the whole course follows the lab", async () => {
   const raft = { progress: { route: { id: "raft", at: day(0) } } };
   expect(await learner(raftLog, raft).say("next")).toContain(`check ${store} `);

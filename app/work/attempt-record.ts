@@ -8,14 +8,21 @@ import type { CheckedVersion, LastCheck, TextIdentity } from "../course/api-type
 import * as is from "../course/records/fields";
 import { inOrderOfTime, keptChecks, verdictsIn } from "./checked-texts";
 
+const objects = is.listOf(is.objectWith({}));
+
 export const storedCheck = is.objectWith<LastCheck>({
   at: is.text,
   version: is.text,
-  result: is.objectWith({ checks: is.listOf(is.objectWith({})), problems: is.listOf(is.text) }),
+  result: is.objectWith({
+    checks: objects,
+    problems: is.listOf(is.text),
+    stages: is.optional(objects),
+    ladder: is.optional(is.objectWith({ steps: objects })),
+  }),
 });
 
 const measuredAttempt = is.objectWith<MeasuredAttempt & { readonly version: string }>({
-  measures: is.listOf(is.objectWith({})),
+  measures: objects,
 });
 
 /** The merge rule of a count that only has a meaning in this copy of the course. */

@@ -2,6 +2,8 @@
 import { isStaged, ladderOf } from "../../lib/course/grading/forms";
 import { answerStatusOf, type ChapterQuestion } from "../course/prediction-questions";
 import type { Chapter, CourseMap, Exercise } from "../course/api-types";
+import { entryOf } from "../course/records/fields";
+import { progress as progressRecord } from "../course/records/progress";
 import type { Answers } from "./answers";
 import { attemptRecordOf, checkedAtOf, checkFields, type AttemptRecord } from "./attempt-record";
 import type { ProgressRecords } from "./progress-records";
@@ -93,13 +95,15 @@ export async function courseMapWithProgress(
       ...info,
       exercises,
       predictions: answerStatusOf(questions, predictions),
-      progress: progressByChapter[info.id] ?? null,
+      progress: entryOf(progressByChapter, info.id) ?? null,
     };
   });
   const warnings = [...notebookWarnings, ...(await records.warnings())];
   return {
     ...course,
-    ...progress,
+    // A stored field that is not described, such as a `weeks` from an imported file, must not pass for the course's.
+    ...progressRecord.readChange(progress, () => {}),
+    leftOff: progress.leftOff,
     chapters: await records.withEarnedTasks(await Promise.all(chapters)),
     ...(warnings.length > 0 && { warnings }),
   };

@@ -1,5 +1,6 @@
 /** What a visit to a chapter changes in a learner's progress. app/course/records/progress.ts describes the fields. */
 import { isShortAnswer } from "../course/notebook-ids";
+import { entryOf } from "../course/records/fields";
 import { chapterProgress, type ChapterProgress, type Progress } from "../course/records/progress";
 
 /** The progress after a change in a chapter at time `at`. */
@@ -9,7 +10,7 @@ export function applyProgressChange(
   change: Partial<ChapterProgress>,
   at: string,
 ): Progress {
-  const previous = old.chapters[chapter] ?? chapterProgress.read({ openedAt: at }, () => {})!;
+  const previous = entryOf(old.chapters, chapter) ?? chapterProgress.read({ openedAt: at }, () => {})!;
   const result = chapterProgress.withChange(previous, {
     ...change,
     lastAt: at,

@@ -12,6 +12,7 @@ import { handInOf, inOrderOfWeeks, isOpen, openWeeksOf } from "../../course/plan
 import type { CoursePlan } from "../../course/plan/plan";
 import { planForLearner } from "../../course/plan/read-plan";
 import { answerStatusOf } from "../../course/prediction-questions";
+import { entryOf } from "../../course/records/fields";
 import { Answers } from "../../work/answers";
 import { checkedAtOf } from "../../work/attempt-record";
 import type { AttemptRecords } from "../../work/attempt-record";
@@ -61,7 +62,7 @@ export async function readStanding(context: Context): Promise<Standing> {
   const chapters = inOrderOfWeeks(infos, plan).map(async (chapter) => ({
     ...chapter,
     exercises: await Promise.all(chapter.exercises.map(withStanding)),
-    progress: progress.chapters[chapter.id] ?? null,
+    progress: entryOf(progress.chapters, chapter.id) ?? null,
     predictions: answerStatusOf(chapter.questions, predictions),
   }));
   return { chapters: await records.withEarnedTasks(await Promise.all(chapters)), attempts, practice, progress, plan };

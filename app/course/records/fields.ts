@@ -57,8 +57,11 @@ export const reportUnder =
   (damage) =>
     report({ ...damage, path: [key, ...damage.path] });
 
+/** Whether a field that may be missing is missing. Null counts as missing. */
+const isOmitted = (field: Field<unknown>, stored: unknown): boolean => "fallback" in field && (stored ?? null) === null;
+
 /** An object whose type is declared elsewhere. It is accepted if these of its fields are wholly undamaged. */
-export const objectWith = <Value>(kinds: Entries<Kind<unknown>>): Kind<Value> => ({
+export const objectWith = <Value>(kinds: Entries<Field<unknown>>): Kind<Value> => ({
   read(stored, report) {
     const fields = object.read(stored, report);
     let isWhole = fields !== undefined;
@@ -66,7 +69,8 @@ export const objectWith = <Value>(kinds: Entries<Kind<unknown>>): Kind<Value> =>
       isWhole = false;
       report(damage);
     };
-    if (fields) for (const [name, { read }] of Object.entries(kinds)) read(fields[name], reportUnder(name, noteDamage));
+    for (const [name, field] of Object.entries(kinds))
+      if (fields && !isOmitted(field, fields[name])) field.read(fields[name], reportUnder(name, noteDamage));
     return isWhole ? (stored as Value) : undefined;
   },
   merge: newest,
@@ -180,8 +184,7 @@ export function record<Fields extends Entries<Field<unknown>>>(
   const readField = (stored: Entries, name: string, report: Report): unknown => {
     const field = entryOf(fields, name);
     if (field === undefined) return stored[name];
-    const isMissing = "fallback" in field && (stored[name] ?? null) === null;
-    const value = isMissing ? undefined : field.read(stored[name], reportUnder(name, report));
+    const value = isOmitted(field, stored[name]) ? undefined : field.read(stored[name], reportUnder(name, report));
     return value === undefined ? field.fallback : value;
   };
   const mergeFields = (mine: Entries, theirs: Entries, isTheirsNewer: boolean): Entries =>

@@ -3,7 +3,7 @@ import { globSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { progress } from "../../../app/course/records/progress";
-import { courseMapWithProgress } from "../../../app/work/course-map";
+import { courseMapWithProgress, type ChapterMetadata } from "../../../app/work/course-map";
 import { mergeRecords } from "../../../app/work/merge-records";
 import { parseRecord } from "../../../app/work/read-record";
 import { learnersFiles } from "../../../app/work/record-files";
@@ -91,5 +91,37 @@ test.each(globSync("*/*/.distlab/exercises.json", { cwd: formats }).map((path) =
     const map = await courseMapWithProgress({ title: "" }, [], { answers, records, scores: await attempts.all() });
     expect([map.warnings, write.mock.calls]).toEqual([undefined, []]);
     expect(JSON.stringify(await records.progress())).not.toContain("finished");
+  },
+);
+
+test("a field that progress does not describe stays out of the course map", async () => {
+  const foreign = { title: "Mine", homepage: "https://example.com/", weeks: 3, warnings: 4 };
+  const { answers, records } = learnerWith({ [progressPath]: { ...foreign, route: { id: "raft", at: day(1) } } });
+  expect(await courseMapWithProgress({ title: "The course" }, [], { answers, records, scores: {} })).toEqual({
+    title: "The course",
+    chapters: [],
+    leftOff: null,
+    route: { id: "raft", at: day(1) },
+  });
+});
+
+test.each(["constructor", "__proto__"])("a notebook named %s has progress like any other", async (name) => {
+  const { answers, records } = learnerWith({});
+  const notebook = { id: name, exercises: [], questions: [] } as unknown as ChapterMetadata;
+  const map = () => courseMapWithProgress({ title: "" }, [notebook], { answers, records, scores: {} });
+  expect((await map()).chapters[0]!.progress).toBeNull();
+  await records.changeProgress(name, { ran: ["x"] });
+  expect([(await map()).chapters[0]!.progress?.ran, await records.warnings()]).toEqual([["x"], []]);
+});
+
+test.each([{ ladder: {} }, { ladder: { steps: [null] } }, { stages: 3 }])(
+  "a stored result with %j is reported and ignored, and all points count",
+  async (damage) => {
+    const result = { form: "repair", passed: true, checks: [], problems: [], stages: [], ...damage };
+    const { attempts, records } = learnerWith({
+      [attemptsPath]: { other: { best: 3, last: { at: day(1), version: "", result } }, [id]: { best: 1 } },
+    });
+    expect(await attempts.all()).toMatchObject({ other: { best: 3, last: null }, [id]: { best: 1 } });
+    expect(await records.warnings()).toEqual([expect.stringContaining("other > last > result > ")]);
   },
 );

@@ -31,8 +31,6 @@ const suites: Record<string, Suite> = {
 /** The limit only ends a case that hangs, so it is far above the time of the slowest one. */
 const timeoutMs = 600_000;
 
-const tags = [{ name: "long" }, { name: "release" }, { name: "sample" }]; // TRANSITION
-
 // An editor starts Vitest without a command line, and sees all cases.
 const hasCommandLine = /vitest(?:\.mjs)?$/.test(process.argv[1] ?? "");
 const { filter, options } = parseCLI(["vitest", ...(hasCommandLine ? process.argv.slice(2) : [])]);
@@ -59,7 +57,6 @@ function projectOf(name: string, { sharesProcesses, isManual }: Suite): TestProj
       ...(isQuick ? ["**/*.{gate,audit}.test.ts"] : []),
       ...(options.exclude ?? []),
     ],
-    tags,
     ...selection,
     isolate: !sharesProcesses,
     testTimeout: timeoutMs,
@@ -85,7 +82,6 @@ export default defineConfig({
   // By default, a run in a chapter's folder makes a node_modules there, and npm then takes that folder for the project.
   cacheDir: join(import.meta.dirname, "node_modules/.vite"),
   test: {
-    tags,
     ...selection,
     // Tests load the build, start programs and read files, so imports show only what a changed test file can break.
     ...(options.changed && { forceRerunTriggers: changeTriggers }),

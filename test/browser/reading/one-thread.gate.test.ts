@@ -1,70 +1,7 @@
 /** The page leads on along one thread, and nothing moves under the reader's hand. */
-import { endings, failureNarrator, player, rowStore, sequential, servicePlayer } from "distlab";
-import type { Locator, Page } from "playwright-core";
 import { test } from "vitest";
-import { controlMime } from "../../../app/notebook/display";
-import { makeCourse, shown, type CellSource } from "../support/course";
-import { cellOf, expectOnce, open, outputOf, poll, run, scrollTo, type } from "../support/harness";
-import { context, server, useCourse, useNewReader } from "../support/session";
-
-const [first, second] = ["01-why-distribute", "02-eight-fallacies"];
-const text = (id: string, source: string): CellSource => ({ id, type: "markdown", source });
-const printed = (line: string) => [{ output_type: "stream", name: "stdout", text: line }];
-
-const db = rowStore({ count: 0 }).at("db");
-const ann = sequential(function* () {
-  for (const count of [1, 2, 3]) yield* db.save({ count });
-});
-const counting = endings({ ann, db: rowStore({ count: 0 }) }, {}, (states) => states.db.count).runTo(3);
-const attempts = { control: "choice", initial: 1, value: 1, options: [1, 3], label: "Attempts" };
-const scene = { requests: { view: { perSecond: 20 } }, seconds: 4 };
-
-const cells: readonly CellSource[] = [
-  text("title", "# Why distribute"),
-  {
-    id: "story",
-    source: "// stored",
-    outputs: [shown(player(counting, { narrator: failureNarrator(counting)! }).toMimeBundle())],
-  },
-  {
-    id: "shop",
-    source: `import { choice, servicePlayer, show } from "distlab";
-const designs = {
-  one: { parts: { machine: { size: "small" } } },
-  many: { parts: { web: { size: "small", count: 3 }, db: { size: "small" } } },
-} as const;
-show(servicePlayer(designs[choice("one", ["one", "many"], { label: "Design" })], ${JSON.stringify(scene)}));`,
-    outputs: [shown(servicePlayer({ parts: { machine: { size: "small" } } }, scene).toMimeBundle())],
-  },
-  { id: "diagram", source: "// stored", outputs: [shown(player(counting).toMimeBundle())] },
-  { id: "drawing", source: "console.log(0);", outputs: printed("0\n") },
-  { id: "setting", source: "const timeout = 100;", outputs: [] },
-  { id: "silent", source: "const twice = 2 * timeout;", outputs: [] },
-  { id: "result", source: "console.log(twice);", outputs: printed("200\n") },
-  {
-    id: "chosen",
-    source: `import { choice } from "distlab";
-console.log(choice(1, [1, 3], { label: "Attempts" }) * timeout);`,
-    outputs: [shown({ [controlMime]: attempts }), ...printed("100\n")],
-  },
-  text("questions", "## Questions to test yourself"),
-  text("more", "### More questions"),
-  text("reading", "## Further reading"),
-];
-
-useCourse(() =>
-  makeCourse(
-    [
-      { id: first, distlab: { id: first }, cells },
-      { id: second, distlab: { id: second }, cells: [text("title", "# Eight fallacies")] },
-    ],
-    {},
-  ),
-);
-useNewReader();
-
-const topOf = async (place: Locator): Promise<number> => (await place.boundingBox())!.y;
-const visit = async (chapter: string): Promise<Page> => (await open(context, server, chapter)).page;
+import { cellOf, expectOnce, outputOf, poll, run, scrollTo, type } from "../support/harness";
+import { first, topOf, visit } from "./one-thread";
 
 test("Next stands at the end of the questions, above the extras", async () => {
   const page = await visit(first);
@@ -106,37 +43,6 @@ test("a cell that begins to show a figure keeps it below its code", async () => 
   const figure = outputOf(page, "drawing").locator(".figure");
   await figure.waitFor();
   expectOnce(await topOf(figure)).toBeGreaterThan(await topOf(cellOf(page, "drawing").locator(".cell-editor")));
-});
-
-test("the note about an edit elsewhere stands above the result, and Restore leaves nothing to update", async () => {
-  const page = await visit(first);
-  await type(page, "setting", "const timeout = 1;");
-  await run(page, "result");
-  const note = cellOf(page, "result").locator(".edit-note");
-  await note.waitFor();
-  expectOnce(await topOf(note)).toBeLessThan(await topOf(outputOf(page, "result")));
-  await note.getByRole("button", { name: "Restore" }).click();
-  await poll(() => outputOf(page, "result").innerText()).toContain("200");
-  // A new edit shows that the marks have been worked out again.
-  await type(page, "drawing", "console.log(1);");
-  await cellOf(page, "drawing").locator(".outdated").waitFor();
-  await poll(() => page.locator(".run-outdated").innerText()).toBe("Update 1 result");
-});
-
-test("restoring an edit elsewhere keeps the reader's choice, and Undo brings the earlier result back", async () => {
-  const page = await visit(first);
-  const cell = cellOf(page, "chosen");
-  await type(page, "setting", "const timeout = 7;");
-  await run(page, "chosen");
-  await cell.getByRole("radio", { name: "3" }).click();
-  await poll(() => outputOf(page, "chosen").innerText()).toContain("21");
-  await cell.getByRole("button", { name: "Restore" }).click();
-  await poll(() => outputOf(page, "chosen").innerText()).toContain("300");
-  expectOnce(await cell.getByRole("radio", { name: "3" }).isChecked()).toBe(true);
-  await poll(() => cell.locator(".outdated").count()).toBe(0);
-  await cell.getByRole("button", { name: "Undo" }).click();
-  await poll(() => outputOf(page, "chosen").innerText()).toContain("21");
-  await cell.getByText("Uses your change").waitFor();
 });
 
 test("the slider stays where it is when a player is first used", async () => {

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { readMutant } from "../../../app/course/mutants/read";
 import { exercisesOf } from "../support/course";
 import { cellOf, expectOnce, newContext, open, poll, exerciseIn } from "../support/harness";
-import { keepsWork } from "../support/place";
+import { hasServer, keepsWork } from "../support/place";
 import { touchPlayer } from "../support/player-parts";
 import { browser, course, server, useCourse } from "../support/session";
 
@@ -144,7 +144,8 @@ describe("an exercise in the page", () => {
     await poll(() => isInView(page.getByRole("heading", { name }))).toBe(true);
   });
 
-  if (keepsWork) {
+  // A site has its own storage. On a server, test/programs/page/state/exercise-view.test.ts has an earlier visit.
+  if (!hasServer) {
     test("remembers its hints, its points, and what passed and failed when it is opened again", async () => {
       const first = await open(context, server, chapter);
       await exerciseOf(first.page).locator(".cm-content").first().waitFor();

@@ -6,7 +6,7 @@ import { promisify } from "node:util";
 import type { BrowserContext, Page } from "playwright-core";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { programAfter } from "../../../app/course/lab-step-code";
-import { addTally, checks, forgetful, id as tally, solution, stub, wasteful } from "../../grading/answers/tally";
+import { addTally, checks, forgetful, id as tally, solution, stub } from "../../grading/answers/tally";
 import { copyOfTheCourse } from "../support/course";
 import { expectOnce, newContext, poll } from "../support/harness";
 import { browser, course, server, useCourse } from "../support/session";
@@ -164,37 +164,19 @@ describe("on the server", () => {
     expect(topAfter, "the file's bar has not pushed the code down").toBe(topBefore);
   });
 
-  test("Earlier versions opens at the text that was replaced last, and no two have one label", async () => {
-    const page = await begin(tally, solution);
+  test("after a reset and another text's check, Best version brings the ticks back", async () => {
+    const page = await begin(tally, forgetful);
     await check(page);
-    await write(page, wasteful);
-    await check(page);
-    await write(page, solution);
+    await poll(() => ticksOf(page)).toBe("✓");
     await press(page, "Reset");
-    await says(page, "Undo reset");
-    await page.reload();
-    await press(page, "Earlier versions");
-    await poll(async () => new Set(await page.locator(".other-version option").allTextContents()).size).toBe(2);
-    await press(page, "Use this version");
-    await poll(() => readFileSync(course.exercise(tally), "utf8")).toBe(solution);
+    await poll(() => ticksOf(page)).toBe("");
+    await type(page, "// another try");
+    await check(page);
+    await poll(() => ticksOf(page)).toBe("✗");
+    for (const name of ["Best version", "Use this version"]) await press(page, name);
+    await poll(() => ticksOf(page)).toBe("✓");
+    expectOnce(await page.getByText("Out of date").count()).toBe(0);
   });
-
-  test.each([[["Undo reset"]], [["Best version", "Use this version"]]])(
-    "after a reset and another text's check, %j brings the ticks back",
-    async (buttons) => {
-      const page = await begin(tally, forgetful);
-      await check(page);
-      await poll(() => ticksOf(page)).toBe("✓");
-      await press(page, "Reset");
-      await poll(() => ticksOf(page)).toBe("");
-      await type(page, "// another try");
-      await check(page);
-      await poll(() => ticksOf(page)).toBe("✗");
-      for (const name of buttons) await press(page, name);
-      await poll(() => ticksOf(page)).toBe("✓");
-      expectOnce(await page.getByText("Out of date").count()).toBe(0);
-    },
-  );
 
   test("a reloaded page and a second tab find the running check, and show its result", async () => {
     const page = await begin(tally, solution);

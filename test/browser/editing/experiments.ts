@@ -1,4 +1,4 @@
-/** The set-up and the helpers of experiments.gate.test.ts and experiments.audit.test.ts. Importing it adds its hooks to a test file. */
+/** What experiments.gate.test.ts and experiments.audit.test.ts share. Importing it adds its hooks. */
 import { rmSync } from "node:fs";
 import type { BrowserContext, Page } from "playwright-core";
 import { afterEach, beforeEach } from "vitest";

@@ -1,4 +1,4 @@
-/** The set-up and the helpers of needs.gate.test.ts and needs.audit.test.ts. Importing it adds its hooks to a test file. */
+/** What needs.gate.test.ts and needs.audit.test.ts share. Importing it adds its hooks. */
 import type { Page } from "playwright-core";
 import { makeCourse } from "../support/course";
 import { outputOf } from "../support/harness";

@@ -1,4 +1,4 @@
-/** The code beside a run, in chapter 14, on one page with one kernel. players/lines.test.ts has chapter 17 and the site. */
+/** The code beside a run, in chapter 14, on one page with one kernel. players/lines.audit.test.ts has chapter 17 and the site. */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** The set-up and the helpers of stages.gate.test.ts and stages.audit.test.ts. Importing it adds its hooks to a test file. */
+/** What stages.gate.test.ts and stages.audit.test.ts share. Importing it adds its hooks. */
 import { readFileSync, writeFileSync } from "node:fs";
 import type { Locator, Page } from "playwright-core";
 import { addTally, id, stub } from "../../grading/answers/tally";

@@ -56,7 +56,7 @@ describe.for(["server", "site"])("on a %s", (place) => {
   const opened = async (chapter: string): ReturnType<typeof open> =>
     open(await newContext(browser, server, { viewport: { width: 1360, height: 900 } }), server, chapter);
 
-  // lessons/lines.test.ts has the election on a server.
+  // lessons/lines.audit.test.ts has the election on a server.
   if (place === "site")
     test("the election, also on a wall", async () => {
       const [{ page, context, faults }, count] = await Promise.all([opened(election), countOfElection()]);

@@ -1,4 +1,4 @@
-/** The set-up and the helpers of links.gate.test.ts and links.audit.test.ts. Importing it adds its hooks to a test file. */
+/** What links.gate.test.ts and links.audit.test.ts share. Importing it adds its hooks. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

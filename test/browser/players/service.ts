@@ -1,4 +1,4 @@
-/** The set-up and the helpers of service.gate.test.ts and service.audit.test.ts. Importing it adds its hooks to a test file. */
+/** What service.gate.test.ts and service.audit.test.ts share. Importing it adds its hooks. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { servicePlayer } from "distlab";

@@ -1,4 +1,4 @@
-/** The player in the page, on small runs that share one page and one kernel. player.test.ts has the course's own chapters. */
+/** The player in the page, on small runs that share one page and one kernel. player.audit.test.ts has the course's own chapters. */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import type { Locator, Page } from "playwright-core";

@@ -1,4 +1,4 @@
-/** The set-up and the helpers of access.gate.test.ts and access.audit.test.ts. Importing it adds its hooks to a test file. */
+/** What access.gate.test.ts and access.audit.test.ts share. Importing it adds its hooks. */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import type { BrowserContext, BrowserContextOptions, Page } from "playwright-core";

@@ -1,4 +1,4 @@
-/** The set-up and the helpers of one-thread.gate.test.ts and one-thread.audit.test.ts. Importing it adds its hooks to a test file. */
+/** What one-thread.gate.test.ts and one-thread.audit.test.ts share. Importing it adds its hooks. */
 import { endings, failureNarrator, player, rowStore, sequential, servicePlayer } from "distlab";
 import type { Locator, Page } from "playwright-core";
 import { controlMime } from "../../../app/notebook/display";

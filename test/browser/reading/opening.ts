@@ -1,4 +1,4 @@
-/** The set-up and the helpers of opening.gate.test.ts and opening.audit.test.ts. Importing it adds its hooks to a test file. */
+/** What opening.gate.test.ts and opening.audit.test.ts share. Importing it adds its hooks. */
 import type { Page } from "playwright-core";
 import { spaceTime } from "../../../lib/draw/space-time";
 import { election } from "../../library/draw/scenes";

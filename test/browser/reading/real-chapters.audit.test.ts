@@ -16,7 +16,7 @@ test("Run all of a chapter: every cell ends well, and nothing goes wrong in the 
   await runsWhole(await open(context, server, "05-two-generals"), "05-two-generals");
 });
 
-// With the course's server, editing/chapter.test.ts tests the same on a small notebook.
+// With the course's server, editing/chapter.gate.test.ts tests the same on a small notebook.
 if (!hasServer) {
   test("a folded cell is opened and run, and its chart is drawn", async () => {
     const { page } = await open(context, server, "05-two-generals");

@@ -1,4 +1,4 @@
-/** The set-up and the helpers of search-and-restore.gate.test.ts and search-and-restore.audit.test.ts. Importing it adds its hooks to a test file. */
+/** What search-and-restore.gate.test.ts and search-and-restore.audit.test.ts share. Importing it adds its hooks. */
 import type { BrowserContext, Page } from "playwright-core";
 import { afterEach } from "vitest";
 import { makeCourse } from "../support/course";

@@ -1,4 +1,4 @@
-/** The set-up and the helpers of missing-parts.gate.test.ts and missing-parts.audit.test.ts. Importing it adds its hooks to a test file. */
+/** What missing-parts.gate.test.ts and missing-parts.audit.test.ts share. Importing it adds its hooks. */
 import type { BrowserContext, Page, Route } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach } from "vitest";
 import { sharedSite } from "../support/shared-site";

@@ -1,4 +1,4 @@
-/** The set-up and the helpers of site.gate.test.ts and site.audit.test.ts. Importing it adds its hooks to a test file. */
+/** What site.gate.test.ts and site.audit.test.ts share. Importing it adds its hooks. */
 import { join } from "node:path";
 import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect } from "vitest";

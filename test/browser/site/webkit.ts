@@ -1,4 +1,4 @@
-/** The set-up and the helpers of webkit.gate.test.ts and webkit.audit.test.ts. Importing it adds its hooks to a test file. */
+/** What webkit.gate.test.ts and webkit.audit.test.ts share. Importing it adds its hooks. */
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect } from "vitest";

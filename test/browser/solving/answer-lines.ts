@@ -1,4 +1,4 @@
-/** The set-up and the helpers of answer-lines.gate.test.ts and answer-lines.audit.test.ts. Importing it adds its hooks to a test file. */
+/** What answer-lines.gate.test.ts and answer-lines.audit.test.ts share. Importing it adds its hooks. */
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 import type { TraceEvent } from "../../../lib/base/trace/trace";

@@ -1,4 +1,4 @@
-/** The set-up and the helpers of incidents.gate.test.ts and incidents.audit.test.ts. Importing it adds its hooks to a test file. */
+/** What incidents.gate.test.ts and incidents.audit.test.ts share. Importing it adds its hooks. */
 import type { Browser, BrowserContext, BrowserContextOptions, Locator } from "playwright-core";
 import { afterAll, afterEach, beforeAll } from "vitest";
 import { vanishedChange } from "../../../lib/course/problems/incidents/incident-kinds";

@@ -1,4 +1,4 @@
-/** The set-up and the helpers of practice.gate.test.ts and practice.audit.test.ts. Importing it adds its hooks to a test file. */
+/** What practice.gate.test.ts and practice.audit.test.ts share. Importing it adds its hooks. */
 import type { Browser, BrowserContext, BrowserContextOptions, Locator } from "playwright-core";
 import { afterAll, afterEach, beforeAll } from "vitest";
 import { roundDrawing } from "../../../lib/course/problems/practise";

@@ -61,6 +61,7 @@ function projectOf(name: string, { sharesProcesses, isManual }: Suite): TestProj
     isolate: !sharesProcesses,
     testTimeout: timeoutMs,
     hookTimeout: timeoutMs,
+    expect: { poll: { timeout: 120_000 } },
     maxConcurrency: availableParallelism(),
     ...(sharesProcesses && { runner: "test/support/runner.ts" }),
     globalSetup: "app/tools/vitest/shared-folder.ts",

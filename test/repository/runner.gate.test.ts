@@ -212,10 +212,9 @@ describe("Vitest", () => {
     let output = "";
     for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (output += text));
     try {
-      for (const text of ["expected 2 to be 1", "for file changes"])
-        await expect.poll(() => output, { timeout: 50_000 }).toContain(text);
+      for (const text of ["expected 2 to be 1", "for file changes"]) await expect.poll(() => output).toContain(text);
       write("lib/index.ts", "export const value = 3;");
-      await expect.poll(() => output, { timeout: 50_000 }).toContain("expected 3 to be 1");
+      await expect.poll(() => output).toContain("expected 3 to be 1");
     } finally {
       if (child.kill()) await once(child, "exit");
     }

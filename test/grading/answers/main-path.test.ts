@@ -87,7 +87,7 @@ test.each(["--json", "--solutions"])("with %s, a chapter has its repair and no d
 test("watch mode keeps the main path's total, and judges a deeper exercise once it is saved", async () => {
   const { root, start } = learner({ main: "right" });
   const { out, ended, interrupt } = start("check", "01", "--watch");
-  const shows = (text: string) => expect.poll(() => out.text, { timeout: 20_000 }).toContain(text);
+  const shows = (text: string) => expect.poll(() => out.text).toContain(text);
   try {
     await shows("01-a/deeper  not started");
     for (const name of ["repair", "deeper"]) write(root, { [`exercises/01-a/${name}.ts`]: Buffer.from("right") });

@@ -49,9 +49,9 @@ test("watch mode judges the learner's copy again when it is saved", async () => 
   let output = "";
   for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (output += text));
   try {
-    await expect.poll(() => output, { timeout: 120_000 }).toContain("for file changes");
+    await expect.poll(() => output).toContain("for file changes");
     write(home, { [fileOf(id)]: Buffer.from(right) });
-    await expect.poll(() => output, { timeout: 120_000 }).toContain("11 of 11 points");
+    await expect.poll(() => output).toContain("11 of 11 points");
   } finally {
     if (child.kill()) await once(child, "exit");
   }

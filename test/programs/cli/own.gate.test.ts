@@ -178,7 +178,7 @@ test("--open serves the file's notebook", async () => {
   onTestFinished(() => (child.kill(), ended.then(() => undefined)));
   let told = "";
   child.stdout.on("data", (chunk) => (told += String(chunk)));
-  await expect.poll(() => told, { timeout: 50_000 }).toMatch(/token=\w+#\/other\n/);
+  await expect.poll(() => told).toMatch(/token=\w+#\/other\n/);
   const address = new URL(/http:\S+/.exec(told)![0]);
   const headers = { Authorization: `token ${address.searchParams.get("token")}` };
   const answer = await fetch(new URL("/api/contents/notebooks/other.ipynb?content=1", address), { headers });

@@ -144,7 +144,7 @@ test("a second command waits for the first installation", needs("a shell", proce
     spawn(process.execPath, ["-e", 'import("./app/bin/setup.mjs").then((m) => m.setUp([]))'], { cwd, env });
 
   const first = start();
-  await expect.poll(() => existsSync(join(cwd, "calls")), { timeout: 30_000 }).toBe(true);
+  await expect.poll(() => existsSync(join(cwd, "calls"))).toBe(true);
   const second = start();
   const exits = Promise.all([once(first, "exit"), once(second, "exit")]);
   const [message] = await once(second.stderr, "data");

@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { examine } from "../../../app/tools/mutants/examine";
 import { gradescopeFiles } from "../../../app/classroom/portable/gradescope";
 import { addTally, checks, forgetful, id, solution, wasteful } from "../../grading/answers/tally";
@@ -94,9 +94,9 @@ test("saving cancels the running check", async () => {
   write(solution);
   const { out, ended, interrupt } = start("check", id, "--watch", "--no-types");
   onTestFinished(interrupt);
-  await vi.waitFor(() => expect(out.text).toContain("No failure in the first runs"), { timeout: 20_000 });
+  await expect.poll(() => out.text).toContain("No failure in the first runs");
   write("export const server = 1;");
-  await vi.waitFor(() => expect(out.text).toContain("0 of 10 points"), { timeout: 20_000 });
+  await expect.poll(() => out.text).toContain("0 of 10 points");
   expect(out.text).not.toContain("stopped");
   interrupt();
   await ended;
@@ -114,7 +114,7 @@ test("--watch judges only the newest of several saves", async () => {
     write(`${solution}// ${save}`);
   }
   write("export const server = 1;");
-  await vi.waitFor(() => expect(out.text).toContain("checked in"), { timeout: 20_000 });
+  await expect.poll(() => out.text).toContain("checked in");
   interrupt();
   await ended;
   expect(out.text.match(/checked in/g)).toHaveLength(1);
@@ -126,9 +126,9 @@ test("--watch goes through the stages again at each save, and awards the points"
   write(forgetful);
   const { out, ended, interrupt } = start("check", id, "--watch", "--no-types");
   onTestFinished(interrupt);
-  await vi.waitFor(() => expect(out.text).toContain("2 of 10 points"), { timeout: 20_000 });
+  await expect.poll(() => out.text).toContain("2 of 10 points");
   write(solution);
-  await vi.waitFor(() => expect(out.text).toContain("10 of 10 points"), { timeout: 20_000 });
+  await expect.poll(() => out.text).toContain("10 of 10 points");
   interrupt();
   expect([(await ended).exitCode, best()]).toEqual([0, 10]);
 });

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { grading } from "distlab";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import type { Context } from "../../../app/cli/context";
 import { runCommandLine } from "../../../app/cli/program";
 import { Writer } from "../../../app/cli/terminal";
@@ -286,7 +286,7 @@ test("--watch keeps the first failure on the screen that a report with another l
     }`,
   );
   const { out, interrupt } = watching(root, [id], true);
-  await vi.waitFor(() => expect(out.text).toContain("checked in"), { timeout: 20_000 });
+  await expect.poll(() => out.text).toContain("checked in");
   await interrupt();
   const screen = out.text.split("\u001B[2J").at(-1);
   expect(screen).toMatch(/who is that\?[^]*the table after a copy of the first request/);
@@ -296,8 +296,8 @@ test.each([[[id]], [[id, other]]])("--watch judges again what is saved: %j", asy
   const { root, write } = learner();
   const { out, interrupt } = watching(root, ids);
   const judged = (): number => out.text.split("checked in").length - 1;
-  await vi.waitFor(() => expect(judged()).toBe(ids.length), { timeout: 20_000 });
+  await expect.poll(() => judged()).toBe(ids.length);
   write(id, solutionOf(id));
-  await vi.waitFor(() => expect(out.text).toContain("11 of 11 points"), { timeout: 20_000 });
+  await expect.poll(() => out.text).toContain("11 of 11 points");
   expect(await interrupt()).toBe(0);
 });

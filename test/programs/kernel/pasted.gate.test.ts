@@ -133,10 +133,10 @@ describe("a line for the shell", () => {
   test("that is interrupted ends with all that it has started", async () => {
     const isRunning = () => execFileSync("ps", ["-A", "-o", "args="], { encoding: "utf8" }).includes("sleep 47.11");
     const result = run("! sleep 47.11 && echo went on");
-    await expect.poll(isRunning, { timeout: 20_000 }).toBe(true);
+    await expect.poll(isRunning).toBe(true);
     await kernel().interrupt();
     expect(printed(await result)).toBe("");
-    await expect.poll(isRunning, { timeout: 20_000 }).toBe(false);
+    await expect.poll(isRunning).toBe(false);
   });
 
   test("that installs a package lets the next cell import it", async () => {

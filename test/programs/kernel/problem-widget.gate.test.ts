@@ -24,19 +24,19 @@ test("ticked boxes are marked, explained and saved, and a new widget goes on to 
   const { right, claim } = problems.mark(problem, []);
 
   problemWidget(models, "cell", id);
-  await expect.poll(shown, { timeout: 20_000 }).toContain("1 of 4. Who can become the next leader?");
+  await expect.poll(shown).toContain("1 of 4. Who can become the next leader?");
   for (const description of ["Check", ...right, "Check", "Check"]) press(description);
-  await expect.poll(shown, { timeout: 20_000 }).toContain(`**Right.** ${claim}`);
+  await expect.poll(shown).toContain(`**Right.** ${claim}`);
   expect(shown()).toContain("times out first");
   const saved = Object.values(JSON.parse(readFileSync(join(folder, ".distlab/practice.json"), "utf8")));
   expect(saved).toMatchObject([{ id, given: problem.given, answer: right, isRight: true }]);
 
   models.closeCell("cell");
   problemWidget(models, "cell", id);
-  await expect.poll(shown, { timeout: 20_000 }).toContain("2 of 4.");
+  await expect.poll(shown).toContain("2 of 4.");
 
   const kind = problems.kindOf(id);
-  const shows = (text: string) => expect.poll(shown, { timeout: 20_000 }).toContain(text);
+  const shows = (text: string) => expect.poll(shown).toContain(text);
   const miss = async (count: number): Promise<void> => {
     const asked = problems.problemAfter(kind, count);
     const [choices, holding] = [kind.choices(asked.given), problems.mark(asked, []).right];
@@ -47,9 +47,7 @@ test("ticked boxes are marked, explained and saved, and a new widget goes on to 
     const added = () => JSON.stringify(models.states.slice(earlier));
     for (const value of [true, false]) press(holding[0]!, value);
     for (const description of [wrong, "Check"]) press(description);
-    await expect
-      .poll(added, { timeout: 20_000 })
-      .toContain(`**Not quite.** You said ${wrong}. ${marking.claim} ${marking.hint ?? ""}"`);
+    await expect.poll(added).toContain(`**Not quite.** You said ${wrong}. ${marking.claim} ${marking.hint ?? ""}"`);
     expect(added()).toContain(kind.explain(asked.given, holding[0]!).why);
     const [tabs] = models.states.findLast(([, state]) => "_options_labels" in state)!;
     models.receive(tabs, { method: "update", state: { index: choices.indexOf(wrong) } });

@@ -40,7 +40,7 @@ describe("a step and its compensation", withServer, () => {
       if (sql !== "commit") return send();
       refunds = Promise.all([refund(b), refund(b)]);
       const waiting = `select pid from pg_stat_activity where ${client.processID} = any(pg_blocking_pids(pid))`;
-      await expect.poll(() => column(waiting), { timeout: 3000 }).toHaveLength(2);
+      await expect.poll(() => column(waiting)).toHaveLength(2);
       return send();
     };
     expect(await charge(a)).toBe("done");

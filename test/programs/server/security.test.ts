@@ -173,7 +173,7 @@ it(
     for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
     const opening = await serve(course, { openBrowser: true });
     onTestFinished(() => opening.close());
-    await expect.poll(() => existsSync(record), { timeout: 30_000 }).toBe(true);
+    await expect.poll(() => existsSync(record)).toBe(true);
     const address = readFileSync(record, "utf8").trim();
     const visit = (url: string) => fetch(url, { redirect: "manual" });
     expect(address).not.toContain(opening.token);

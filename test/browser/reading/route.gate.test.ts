@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { makeCourse } from "../support/course";
 import { newContext, open, poll } from "../support/harness";
+import { flush } from "../support/idle";
 import { browser, context, server, useCourse, useNewReader } from "../support/session";
 
 const ids = ["14-election", "15-log", "16-generals", "24-store"];
@@ -32,5 +33,13 @@ test("Next and Continue follow the chosen route, also in another browser", async
   const { page: other } = await open(await newContext(browser, server), server, "");
   await other.getByRole("link", { name: /Continue where you left off\s*24/ }).waitFor();
   await poll(() => other.getByLabel("Your route").inputValue()).toBe("raft");
+  // The link at the short cut's end changes the route, and the first page learns of it when it gets the focus.
+  await other.getByRole("link", { name: /Continue where you left off\s*24/ }).click();
+  await other.locator("html[data-live] .to-next", { hasText: "16-generals" }).click();
+  await other.waitForURL("**/16-generals.html");
+  await other.locator("html[data-live]").waitFor({ state: "attached" });
+  await flush(other);
+  await page.evaluate('dispatchEvent(new Event("focus"))');
+  await page.getByRole("link", { name: /Continue where you left off\s*16/ }).waitFor();
   expect(faults).toEqual([]);
 });

@@ -19,7 +19,8 @@ export function ChapterPager({ id }: { id: string }): JSX.Element | null {
   const { previous, next } = neighboursOf(course, id);
   if (previous === undefined && next === undefined) return null;
   const endsShortCut = endOfShortCut(course)?.lab.id === id;
-  const isOptional = next && isOptionalChapter(next) && !followedRouteOf(course).chapters.includes(next);
+  const isOffRoute = next !== undefined && !followedRouteOf(course).chapters.includes(next);
+  const remark = isOffRoute && (isOptionalChapter(next) ? "optional" : "off your route");
   const goOn = (chapter: string): void => (endsShortCut ? takeRoute(null, chapter) : markGoingOn(chapter));
   return (
     <nav class="next-chapter" aria-label="Next and previous chapter">
@@ -37,8 +38,9 @@ export function ChapterPager({ id }: { id: string }): JSX.Element | null {
           {tourTitle}
         </a>
       ) : next === undefined ? null : (
-        <a class="to-next" href={addressOf(next.id)} onClick={() => goOn(next.id)}>
-          <small>{endsShortCut ? "Next (the short cut ends here)" : isOptional ? "Next (optional)" : "Next"}</small>
+        // `goOn` can change `next`. Without the key, the clicked link would get the new address before it is followed.
+        <a key={next.id} class="to-next" href={addressOf(next.id)} onClick={() => goOn(next.id)}>
+          <small>{endsShortCut ? "Next (the short cut ends here)" : remark ? `Next (${remark})` : "Next"}</small>
           {next.title}
           {next.question === null ? null : <em>{next.question}</em>}
         </a>

@@ -122,9 +122,9 @@ export function newLearner() {
     click(selector: string): string {
       wait();
       const link = all(selector)[0]!;
-      const address = link.getAttribute("href") ?? "";
       void act(() => link.click());
-      return address;
+      // As a browser does, read the address only after the click's handlers have run and rendered.
+      return link.getAttribute("href") ?? "";
     },
     /** @returns where the first page's cards lead, with their captions, and the route that it shows */
     async home() {

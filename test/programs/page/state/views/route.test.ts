@@ -48,6 +48,14 @@ test("Next leads along the short cut, and from its end to the first chapter that
   expect(await learner.home()).toMatchObject({ place: pageOf(8), route: "The whole course" });
 });
 
+test("Next says when it leads off the route", async () => {
+  const learner = newLearner();
+  await learner.choose("service");
+  await learner.open(pageOf(13));
+  learner.showPager();
+  expect(texts(".to-next small")).toEqual(["Next (off your route)"]);
+});
+
 test("a passed lab finishes its short cut, which leads on to the whole course", async () => {
   const learner = newLearner();
   await learner.choose("service");

@@ -4,6 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach } from "vitest";
+import { codeVersionOf } from "../../../app/course/earlier-chapter-versions";
+import { encodeLink } from "../../../app/page/model/share-link";
 import { readNotebook } from "../../../app/notebook/notebook";
 import { copyOfTheCourse, type CourseFolder } from "../support/course";
 import { newContext, TestServer } from "../support/harness";
@@ -62,3 +64,9 @@ export async function savedBy(page: Page, act: () => Promise<void>): Promise<str
   await (await download).saveAs(file);
   return file;
 }
+
+export const linkWith = (source: string): Promise<string> =>
+  encodeLink({
+    cells: [{ cell: "two-bobs", original, source, controls: [] }],
+    codeVersion: codeVersionOf(notebook),
+  });

@@ -1,6 +1,6 @@
 /**
- * A site whose browser gets only a part of it: the connection drops, an extension stops a file, or the browser is too old
- * to read one. The page says so, whichever part it is, and goes on where it can.
+ * A site whose browser gets only a part of it: the connection drops, or an extension stops a file.
+ * The page says so, whichever part it is, and goes on where it can.
  */
 import type { Route } from "playwright-core";
 import { beforeEach, describe, expect, test } from "vitest";
@@ -16,8 +16,7 @@ import {
   type as typeInto,
 } from "../support/harness";
 import { allowPageError } from "../support/page-errors";
-import { context, isLive, message, page, server, stops } from "./missing-parts";
-const banner = (): Promise<string> => page.locator(".banner").filter({ hasText: "Code cannot run" }).innerText();
+import { banner, context, isLive, message, page, server, stops } from "./missing-parts";
 
 /** What a reader does in the first minute: runs a cell, edits it, and searches. */
 async function use(): Promise<void> {
@@ -126,28 +125,6 @@ describe("an extension stops a part of the page", () => {
     await page.goto(`${server.address}05-two-generals.html`);
     expectOnce(await banner()).toMatch(/cells-.*ad blocker/s);
     expectOnce(await banner()).not.toContain("no connection");
-  });
-});
-
-/** What a browser says to syntax that is newer than it is. */
-const unreadable = (route: Route): Promise<void> =>
-  route.fulfill({ contentType: "text/javascript", body: "const newer = /(?<=a)b/y2;" });
-
-describe("a browser that is too old", () => {
-  beforeEach(() => allowPageError(/Invalid regular expression flags/));
-
-  test.each(["main", "start", "editor"])("for %s is told which one is needed", async (name) => {
-    await page.route(new RegExp(`/parts/${name}-\\w+\\.js`), unreadable);
-    await page.goto(`${server.address}05-two-generals.html`);
-    expectOnce(await message()).toMatch(/needs Chrome or Edge \d+, Firefox \d+, Safari [\d.]+/);
-    await poll(() => cellOf(page, "quiet-day").isVisible()).toBe(true);
-  });
-
-  test("for the kernel is told so, too", async () => {
-    await page.route(/\/parts\/cells-\w+\.js/, unreadable);
-    await page.goto(`${server.address}05-two-generals.html`);
-    await isLive();
-    expectOnce(await banner()).toMatch(/needs Chrome or Edge \d+/);
   });
 });
 

@@ -1,10 +1,11 @@
-/** A site that does not get one of its files says so, or loads the page again. */
+/** A site that does not get one of its files, or whose browser is too old to read it, says so, or loads the page again. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import type { Route } from "playwright-core";
 import { beforeEach, describe, expect, test } from "vitest";
-import { expectOnce } from "../support/harness";
+import { cellOf, expectOnce, poll } from "../support/harness";
 import { allowPageError } from "../support/page-errors";
-import { isLive, message, page, server, stops } from "./missing-parts";
+import { banner, isLive, message, page, server, stops } from "./missing-parts";
 
 describe("an extension stops a part of the page", () => {
   beforeEach(() => allowPageError(/Failed to fetch dynamically imported module/));
@@ -36,4 +37,26 @@ test("a download that fails just after Back loads the page again, as Safari need
   ]);
   await isLive();
   expectOnce(await page.locator(".stuck").count()).toBe(0);
+});
+
+/** What a browser says to syntax that is newer than it is. */
+const unreadable = (route: Route): Promise<void> =>
+  route.fulfill({ contentType: "text/javascript", body: "const newer = /(?<=a)b/y2;" });
+
+describe("a browser that is too old", () => {
+  beforeEach(() => allowPageError(/Invalid regular expression flags/));
+
+  test.each(["main", "start", "editor"])("for %s is told which one is needed", async (name) => {
+    await page.route(new RegExp(`/parts/${name}-\\w+\\.js`), unreadable);
+    await page.goto(`${server.address}05-two-generals.html`);
+    expectOnce(await message()).toMatch(/needs Chrome or Edge \d+, Firefox \d+, Safari [\d.]+/);
+    await poll(() => cellOf(page, "quiet-day").isVisible()).toBe(true);
+  });
+
+  test("for the kernel is told so, too", async () => {
+    await page.route(/\/parts\/cells-\w+\.js/, unreadable);
+    await page.goto(`${server.address}05-two-generals.html`);
+    await isLive();
+    expectOnce(await banner()).toMatch(/needs Chrome or Edge \d+/);
+  });
 });

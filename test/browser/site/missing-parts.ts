@@ -27,3 +27,5 @@ export const message = (): Promise<string> => page.locator(".stuck").innerText()
 export const isLive = (): Promise<void> => page.locator("html[data-live]").waitFor({ state: "attached" });
 
 export const stops = (route: Route): Promise<void> => route.abort("blockedbyclient");
+
+export const banner = (): Promise<string> => page.locator(".banner").filter({ hasText: "Code cannot run" }).innerText();

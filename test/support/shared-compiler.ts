@@ -39,18 +39,6 @@ async function cacheCell(code: string, declarations: string): Promise<string | u
   return cell.kind === "code" ? cell.declarations : undefined;
 }
 
-/** Caches the cells for a kernel that another process starts. @param cells `fails`: the cell will declare nothing */
-export async function cacheCells(
-  cells: readonly { readonly source: string; readonly fails?: boolean }[],
-): Promise<void> {
-  let declarations = "";
-  for (const { source, fails = false } of cells) {
-    const next = await cacheCell(source, declarations);
-    if (next === undefined) return;
-    if (!fails) declarations = next;
-  }
-}
-
 export type SharingKernel = Pick<KernelClient, "execute" | "shutdown">;
 
 /** Starts a kernel whose cells the shared compiler compiles. Run one cell at a time. */

@@ -3,7 +3,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 
-export interface KeptCell {
+interface KeptCell {
   readonly id: string;
   readonly source: string;
   readonly tags: readonly string[];
@@ -28,23 +28,3 @@ export const keptPrograms: readonly KeptPrograms[] = readdirSync(import.meta.dir
       "release"
     >),
   }));
-
-/** A notebook with these cells, without outputs. */
-export function notebookOf(cells: readonly KeptCell[]): string {
-  return JSON.stringify({
-    cells: cells.map(({ id, source, tags }) => ({
-      cell_type: "code",
-      execution_count: null,
-      id,
-      metadata: { tags },
-      outputs: [],
-      source,
-    })),
-    metadata: {
-      kernelspec: { display_name: "TypeScript", language: "typescript", name: "tslab" },
-      language_info: { name: "typescript" },
-    },
-    nbformat: 4,
-    nbformat_minor: 5,
-  });
-}

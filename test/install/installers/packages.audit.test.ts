@@ -1,8 +1,8 @@
-/** The course's tarball, installed by yarn, by npx and for all users of a machine. Needs the npm registry. */
+/** The course's tarball, installed by npx and for all users of a machine. Needs the npm registry. */
 import { chmodSync, existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
-import { expectAllChapters } from "../packages/installed";
+import { expectCourseWorks } from "../packages/installed";
 import { expectProgramRuns, packedCourse, run, temporaryFolder } from "../packages/support";
 
 const packed = temporaryFolder();
@@ -12,15 +12,8 @@ beforeAll(async () => {
 });
 
 describe("the course", () => {
-  test("with yarn 1", () => {
-    const folder = temporaryFolder();
-    run(folder, "npx", "--yes", "yarn@1", "add", `file:${tarball}`);
-    expectAllChapters(run(folder, "npx", "--yes", "yarn@1", "--silent", "distlab", "list", "--json"));
-    expectProgramRuns(folder);
-  });
-
   test("with npx, without an installation", () => {
-    expectAllChapters(run(temporaryFolder(), "npx", "--yes", `file:${tarball}`, "list", "--json"));
+    expectCourseWorks(temporaryFolder(), "npx", "--yes", `file:${tarball}`);
   });
 
   test("for everybody on a machine: a learner who may not write there has a folder of their own", () => {

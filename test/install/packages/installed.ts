@@ -11,7 +11,7 @@ export const exercise = `${chapter}/idempotent-receiver`;
 const chapterCount = readdirSync(join(repository, "notebooks")).filter((name) => /^\d\d-/.test(name)).length;
 
 /** @param json what `distlab list --json` has printed */
-export function expectAllChapters(json: string): void {
+function expectAllChapters(json: string): void {
   const listed = JSON.parse(json) as { readonly id: string }[];
   expect(listed.filter(({ id }) => /^\d\d-/.test(id))).toHaveLength(chapterCount);
 }
@@ -77,13 +77,13 @@ export function expectRightAnswer({ distlab }: Pick<Installed, "distlab">): void
   expect(exercises).toMatchObject([{ score: 11 }]);
 }
 
-/** The course lists its chapters, runs one, and checks an answer. @param command what starts `distlab` in the folder */
+/** The course lists its chapters, runs a notebook, and checks an answer. @param command what starts `distlab` in the folder */
 export function expectCourseWorks(folder: string, command: string, ...options: string[]): void {
   const distlab = (...args: string[]): string => run(folder, command, ...options, ...args);
   // Without this, the work of a folder that is not empty would go to the home folder.
   mkdirSync(join(folder, ".distlab"), { recursive: true });
   expectAllChapters(distlab("list", "--json"));
-  expect(JSON.parse(distlab("run", "01", "--json"))).toMatchObject([{ ok: true, failed: 0 }]);
+  expect(JSON.parse(distlab("run", "q-canary", "--json"))).toMatchObject([{ ok: true, failed: 0 }]);
   mkdirSync(join(folder, "exercises", chapter), { recursive: true });
   solve(folder, exercise);
   expectRightAnswer({ distlab });

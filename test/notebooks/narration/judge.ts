@@ -6,7 +6,7 @@ import type { Story } from "./chapters";
 import { isTrue, observe, sharedClaims } from "./oracle";
 
 /** A run's options with other faults. Odd seeds also get a slow network that loses and duplicates messages. */
-function withRandomFaults({ options, nodes, trace, endedAtMs }: Run, seed: number): Run["options"] {
+export function withRandomFaults({ options, nodes, trace, endedAtMs }: Run, seed: number): Run["options"] {
   const random = createRandom(seed, "faults of a story");
   const pick = <Item>(items: readonly Item[]): Item => items[random.index(items.length)]!;
   const sends = trace.events.filter((event) => event.kind === "send");
@@ -54,7 +54,7 @@ function alterationsOf(text: string, names: readonly string[], opposites: Story[
 }
 
 /** `believed` are the altered sentences that the oracle has accepted. Some of those are still true. */
-function judge(run: Run, narrator: Narrator, { claims: own, opposites }: Pick<Story, "claims" | "opposites">) {
+export function judge(run: Run, narrator: Narrator, { claims: own, opposites }: Pick<Story, "claims" | "opposites">) {
   const { sentences, stops, errors, end } = narrate(run, narrator);
   const seenAt = observe(run, narrator.names ?? {}, new Map(end.sent().map((one) => [one.id, end.label(one)])));
   const claims = [...own, ...sharedClaims];

@@ -4,7 +4,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { CourseReader } from "../../../app/course/read-contents";
-import { homeVariable } from "../../../app/course/folders";
 import { courseRoot } from "../../../app/course/paths";
 import { releasedCode } from "../../../app/course/earlier-chapter-versions";
 import { namesDeclaredIn } from "../../../app/notebook/conflict-dependents";
@@ -12,11 +11,10 @@ import { exerciseOf } from "../../../app/notebook/exercise";
 import { courseMetadataOf } from "../../../app/notebook/json";
 import type { Cell } from "../../../app/notebook/notebook";
 import { takeNotebookNotice } from "../../../app/notebook/notice";
-import { withCurrentOptionNames } from "../../../app/page/model/migrations/option-names";
 import { ChapterCopies } from "../../../app/work/disk/chapter-copies";
 import { chapterDigestsOf, parseChapter } from "../../../app/work/disk/chapter-file";
 import { serialiseNotebook } from "../../../app/work/merge-chapter";
-import { startSharingKernel } from "../../support/shared-compiler";
+import { codeOf, failuresIn, todaysCodeOf, untriedCode } from "./untried-code";
 
 const course = courseRoot();
 const records = JSON.parse(readFileSync(join(course, "app/course/released-chapters.json"), "utf8"));
@@ -37,7 +35,7 @@ const chaptersByRelease = {
   "0.12.0": mainChapters,
   "0.13.0": mainChapters,
 };
-/** The copies that are also run, which takes up to two minutes each: one of each release, and the most changed ones. */
+/** The copies that are also run: one of each release, and the most changed ones. */
 const runCopies = new Set([
   "04-back-pressure of 0.3.0",
   "01-why-distribute of 0.4.0",
@@ -80,24 +78,6 @@ const withEveryCellEdited = (cells: readonly Cell[]): readonly Cell[] =>
 const marksIn = (cells: readonly Cell[], mark: RegExp): readonly string[] =>
   cells.flatMap(({ source }) => source.match(mark) ?? []).toSorted();
 
-/**
- * Runs all cells but the exercises' checks, after the changelog's upgrade step for a service's options.
- * @returns those that fail
- */
-async function failuresIn(cells: readonly Cell[], learner: string): Promise<readonly { id: string; error: unknown }[]> {
-  const kernel = await startSharingKernel({ cwd: course, env: { [homeVariable]: learner } });
-  const failures = [];
-  try {
-    for (const { id, source } of cells.filter((cell) => cell.kind === "code" && exerciseOf(cell) === null)) {
-      const { status, outputs } = await kernel.execute(withCurrentOptionNames(source));
-      if (status !== "ok") failures.push({ id, error: outputs.at(-1) });
-    }
-  } finally {
-    await kernel.shutdown();
-  }
-  return failures;
-}
-
 /** Updates an edited copy, and expects all the reader's work to be there. `earlier` is the notebook that the notice links to. */
 async function expectLosslessUpdate(version: string, chapter: string, learner: string) {
   const release = records.releases.find((candidate: { version: string }) => candidate.version === version);
@@ -123,17 +103,21 @@ async function expectLosslessUpdate(version: string, chapter: string, learner: s
   return { notebook, news, earlierCopy, earlier };
 }
 
+const withoutChecks = (cells: readonly Cell[]): readonly Cell[] => cells.filter((cell) => exerciseOf(cell) === null);
+
 async function expectRunningUpdate(version: string, chapter: string, learner: string): Promise<void> {
   const { notebook, news, earlierCopy, earlier } = await expectLosslessUpdate(version, chapter, learner);
+  const [todaysCode, updatedCode] = [todaysCodeOf(chapter), codeOf(withoutChecks(notebook.cells))];
   // An edit stays if all its names do. One of them may have another type now, so the notice then has the link.
-  const failures = await failuresIn(notebook.cells, learner);
+  const failures = await failuresIn(untriedCode(updatedCode, todaysCode), learner);
   const readersIds = notebook.cells.filter(({ source }) => source.includes("MINE")).map(({ id }) => id);
   const unexpected = failures.filter(({ id }) => earlierCopy === undefined || !readersIds.includes(id));
   expect(unexpected, `the notice says: ${news}`).toEqual([]);
   expect(JSON.stringify(failures.slice(0, 1))).not.toContain("Cannot find name");
   // No name has changed its type since 0.6.0, so from then on all edits run.
   expect(["0.6.0", "0.7.0", "0.8.0", "0.9.0"].includes(version) ? failures : []).toEqual([]);
-  expect(await failuresIn(earlier, learner)).toEqual([]);
+  const tried = failures.length === 0 ? [todaysCode, updatedCode] : [todaysCode];
+  expect(await failuresIn(untriedCode(codeOf(withoutChecks(earlier)), ...tried), learner)).toEqual([]);
 }
 
 export const copyInGate = "01-why-distribute of 0.4.0";

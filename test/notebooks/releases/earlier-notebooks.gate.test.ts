@@ -16,4 +16,4 @@ test("their types are right, and a wrong call among them is found", () => {
   expect(typeErrorsIn(namesByCode)).toEqual([expect.stringMatching(/^wrong\.ts/)]);
 });
 
-testEarlierNotebook("12-leader-election.ipynb");
+testEarlierNotebook("12-leader-election", "2027-01-03-format-13");

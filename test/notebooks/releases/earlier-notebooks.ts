@@ -1,17 +1,19 @@
 /** The case in which a notebook of an earlier release runs with today's kernel and library. */
-import { expect, test } from "vitest";
-import { waitForTimersCode } from "../../../app/kernel/client/client";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "vitest";
 import { keptPrograms } from "../../formats/programs/read";
-import { faultsOf } from "../../formats/programs/run";
-import { cacheCells } from "../../support/shared-compiler";
+import { failuresIn, todaysCodeOf, untriedCode } from "./untried-code";
 
-/** The chapter's number chooses the release, so that each chapter runs in the version of another one. */
-export function testEarlierNotebook(name: string): void {
-  const having = keptPrograms.filter(({ notebooks }) => name in notebooks);
-  const { release, notebooks } = having[Number.parseInt(name) % having.length]!;
-  test.concurrent(`${name} of ${release} runs`, async () => {
-    const cells = notebooks[name]!.map(({ source, tags }) => ({ source, fails: tags.includes("raises-exception") }));
-    await cacheCells([...cells, { source: waitForTimersCode }]);
-    expect(await faultsOf(name, notebooks[name]!)).toBe("");
+/** @param release the name of its file in test/formats/programs/ */
+export function testEarlierNotebook(chapter: string, release: string): void {
+  test.concurrent(`${chapter} of ${release} runs`, async ({ expect, onTestFinished }) => {
+    const learner = mkdtempSync(join(tmpdir(), "distlab-earlier-"));
+    onTestFinished(() => rmSync(learner, { recursive: true }));
+    const { notebooks } = keptPrograms.find((programs) => programs.release === release)!;
+    const cells = untriedCode(notebooks[`${chapter}.ipynb`]!, todaysCodeOf(chapter));
+    expect(cells).not.toEqual([]);
+    expect(await failuresIn(cells, learner)).toEqual([]);
   });
 }

@@ -10,7 +10,7 @@ import { emptyKernelValues, planOf, snapshots, type CellCode } from "../../../ap
 import { fingerprintOf } from "../../../app/notebook/fingerprint";
 import { readNotebook, type Cell } from "../../../app/notebook/notebook";
 import { codeCellsOf } from "../../../app/page/model/cell-code";
-import { withCurrentOptionNames } from "../../../";
+import { withCurrentOptionNames } from "../../../app/page/model/migrations/option-names";
 import { startSharingKernel } from "../../support/shared-compiler";
 
 /** The code cells after the changelog's upgrade step for a service's options, with their controls unmoved. */

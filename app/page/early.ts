@@ -14,7 +14,7 @@ import {
 } from "./state/hydration/early-events";
 import { internalLinkTargetOf, markLinkFollowed } from "./state/navigation/internal-links";
 import { installStorageFallback } from "./state/storage/memory-fallback";
-import { loadThemeChoice, setDocumentTheme, darkSchemeQuery } from "./state/settings/stored-theme";
+import { loadThemeChoice, setDocumentTheme, themeFor } from "./state/settings/stored-theme";
 
 installStorageFallback();
 
@@ -24,8 +24,7 @@ if (redirectUrl !== null) location.replace(redirectUrl);
 // In presentation mode, text is hidden until the main script has hidden the answers (style/present.css).
 document.documentElement.toggleAttribute("data-presenting", new URLSearchParams(location.search).has("present"));
 
-const theme = loadThemeChoice();
-setDocumentTheme(theme === "system" ? (darkSchemeQuery.matches ? "dark" : "light") : theme);
+setDocumentTheme(themeFor(loadThemeChoice()));
 
 /** Keys that need no replay: Tab and the modifiers, and the keys that scroll. Both kinds work without a script. */
 const tabOrModifierPattern = /^(?:Tab|Shift|Control|Alt|Meta)$/;

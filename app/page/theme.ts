@@ -5,15 +5,16 @@ import {
   loadThemeChoice,
   setDocumentTheme,
   darkSchemeQuery,
+  themeFor,
   type Theme,
   type ThemeChoice,
 } from "./state/settings/stored-theme";
 
 export type { ThemeChoice };
 
-const systemTheme = signal<Theme>(darkSchemeQuery.matches ? "dark" : "light");
+const systemTheme = signal<Theme>(themeFor("system"));
 darkSchemeQuery.addEventListener("change", () => {
-  systemTheme.value = darkSchemeQuery.matches ? "dark" : "light";
+  systemTheme.value = themeFor("system");
 });
 
 const choice = signal<ThemeChoice>("system");

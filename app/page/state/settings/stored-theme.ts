@@ -16,6 +16,9 @@ export function storeThemeChoice(choice: ThemeChoice): void {
 
 export const darkSchemeQuery = matchMedia("(prefers-color-scheme: dark)");
 
+export const themeFor = (choice: ThemeChoice): Theme =>
+  choice === "system" ? (darkSchemeQuery.matches ? "dark" : "light") : choice;
+
 /** Sets the root element's `data-theme`, which the style sheets read, and the colour of the browser's toolbar. */
 export function setDocumentTheme(theme: Theme): void {
   document.documentElement.dataset["theme"] = theme;

@@ -123,3 +123,15 @@ describe("names that a claim tells apart are not interchangeable", () => {
     });
   });
 });
+
+test.each([
+  [{}, "no crashes, lost messages or duplicates"],
+  [{ drops: 1 }, "at most 1 lost message; no crashes or duplicates"],
+  [{ duplicates: 2 }, "at most 2 duplicates; no crashes or lost messages"],
+  [{ crashes: 1 }, "at most 1 crash; no restarts, lost messages or duplicates"],
+  [{ crashes: 1, restarts: 1, drops: 1, duplicates: 1 }, "at most 1 crash and restart, 1 lost message and 1 duplicate"],
+])("the bounds %j name each fault as allowed or as left out", (faults, text) => {
+  const idle: Protocol<object, never> = { name: "idle", members: ["A", "B"], start: () => ({}), onMessage() {} };
+  const found = explore({ protocol: idle, properties: [canAlwaysReach("nothing", () => true)], faults });
+  expect(String(verdictTable(found))).toContain(`Bounds: ${text}.`);
+});

@@ -59,8 +59,8 @@ test("a call and its reply are one line, at the server's step and with the calle
       .split("\n")
       .indexOf("  const count = yield* db.read();") + 1;
   expect(String(run).split("\n")).toEqual([
-    `  1. ann: db.read() → 0  // call-lines.test.ts:${line}`,
-    `  3. ann: db.add({ by: 1 }) (count 0 → 1)  // call-lines.test.ts:${line + 1}`,
+    `  1. ann: db.read() → 0  // call-lines.gate.test.ts:${line}`,
+    `  3. ann: db.add({ by: 1 }) (count 0 → 1)  // call-lines.gate.test.ts:${line + 1}`,
     "     ✗ small",
   ]);
   expect(run.lines[1]).toMatch(/^ann receives ok id=1\.1 result=0 from db/);

@@ -128,7 +128,7 @@ test("a test whose failure is only a warning is reported again in the next run",
     (await finishChapter(workspace, copies, noRules, {})).warnings;
   // The stand-in for Vitest runs no case, which counts as a failure.
   const first = await warningsOfRun();
-  expect(first).toContainEqual(expect.stringContaining("search.test.ts: no case ran"));
+  expect(first).toContainEqual(expect.stringContaining("search.gate.test.ts: no case ran"));
   expect(await warningsOfRun()).toEqual(first);
 });
 

@@ -56,7 +56,8 @@ test("answers to problems are recorded once", async () => {
   const code = `import { practise } from "distlab";\npractise("${id}", { answers: ${answers} });`;
   await run(code);
   await run(code);
-  expect(saved("practice.json").toReversed()).toMatchObject([
+  const attempts = saved("practice.json") as { at: string }[];
+  expect(attempts.toSorted((a, b) => a.at.localeCompare(b.at))).toMatchObject([
     { id, given: first!.given, isRight: true, isInRound: true },
     { id, given: second!.given, isRight: false, isInRound: true },
   ]);

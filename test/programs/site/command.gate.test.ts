@@ -12,6 +12,7 @@ import { fingerprintOf } from "../../../app/notebook/fingerprint";
 import { collectCourseData } from "../../../app/site/course";
 import type { SiteCourse, SiteManifest } from "../../../app/site/formats";
 import { assembleSingleFile } from "../../../app/site/single-file";
+import { checksVersionOf } from "../../../app/course/checks-version";
 import { readPublication } from "../../../app/course/read-publication";
 import { git } from "../work/term/teacher";
 import { exercise, first, second, smallCourse } from "./small-course";
@@ -96,7 +97,17 @@ test("a site has every chapter's page, preview and exercises, and loses its solu
   const { hints, difference, kind, form } = grading.loadExercise(root, exercise);
   const [stub, solution] = ["test/exercises", "solutions"].map((place) => read(root, place, `${exercise}.ts`));
   expect(site.json(exercisesName)).toEqual({
-    [exercise]: { stub, solution, task: expect.any(String), kind, form, maxScore: 11, hints, difference },
+    [exercise]: {
+      stub,
+      solution,
+      task: expect.any(String),
+      kind,
+      form,
+      maxScore: 11,
+      hints,
+      difference,
+      checksVersion: checksVersionOf(root, exercise),
+    },
   });
   expect(site.json(`notebooks/${first}.exercises.json`)).toEqual({});
   // Only the capstone needs the solutions of other chapters.

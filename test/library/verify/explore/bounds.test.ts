@@ -131,7 +131,7 @@ test.each([
   [{ crashes: 1 }, "at most 1 crash; no restarts, lost messages or duplicates"],
   [{ crashes: 1, restarts: 1, drops: 1, duplicates: 1 }, "at most 1 crash and restart, 1 lost message and 1 duplicate"],
 ])("the bounds %j name each fault as allowed or as left out", (faults, text) => {
-  const idle: Protocol<object, never> = { name: "idle", members: ["A", "B"], start: () => ({}), onMessage() {} };
+  const idle: Protocol<null, never> = { name: "idle", members: ["A", "B"], start: () => null, onMessage() {} };
   const found = explore({ protocol: idle, properties: [canAlwaysReach("nothing", () => true)], faults });
   expect(String(verdictTable(found))).toContain(`Bounds: ${text}.`);
 });

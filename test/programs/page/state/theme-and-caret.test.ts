@@ -1,13 +1,13 @@
 /** Small rules of the page that need measurements, but no browser. */
 import { afterEach, expect, test, vi } from "vitest";
-import { visibleCaret } from "../../../app/page/editor/visible-caret";
+import { visibleCaret } from "../../../../app/page/editor/visible-caret";
 
 afterEach(() => void vi.unstubAllGlobals());
 
 test("the system's theme applies unless the reader has chosen one", async () => {
   const query = { matches: true };
   vi.stubGlobal("matchMedia", () => query);
-  const { themeFor } = await import("../../../app/page/state/settings/stored-theme");
+  const { themeFor } = await import("../../../../app/page/state/settings/stored-theme");
   expect([themeFor("system"), themeFor("light")]).toEqual(["dark", "light"]);
   query.matches = false;
   expect([themeFor("system"), themeFor("dark")]).toEqual(["light", "dark"]);

@@ -1,6 +1,7 @@
 /**
- * A learner in a made-up course of 28 chapters, without a browser. Each address is a new page, with the real views, state
- * and records. Only scrolling is played: `readTo` reports a position, as views/chapter/scroll-position.ts does.
+ * A learner in a made-up course of 23 chapters and five labs, without a browser. Each address is a new page, with the real
+ * views, state and records. Only scrolling is played: `readTo` reports a position, as views/chapter/scroll-position.ts
+ * does.
  */
 import { all, attributes, mount, texts } from "./dom";
 import { act } from "preact/test-utils";
@@ -66,7 +67,7 @@ export function newLearner() {
       const chapters = ids.map((id) => {
         const exercise = { id: `${id}/task`, points: 1, best: 0, passed: false, ...checks.get(id) };
         const facts = { id, title: id, question: null, own: false, predictions: [], exercises: [exercise] };
-        return { ...facts, progress: progress.chapters[id] ?? null };
+        return { ...facts, ...(Number.parseInt(id) >= 24 && { lab: {} }), progress: progress.chapters[id] ?? null };
       });
       return { ...progress, chapters };
     },

@@ -24,7 +24,7 @@ test("a new learner is offered the tour, also after a lookup, until they read on
 test("on the short cut, reading on in its lab moves the place there, and off it does not", async () => {
   const learner = newLearner();
   await learner.choose("service");
-  for (const number of [22, 26]) {
+  for (const number of [6, 22, 26]) {
     await learner.open(pageOf(number));
     learner.readTo("middle");
   }

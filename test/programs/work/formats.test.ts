@@ -112,3 +112,17 @@ test.each(formatsFrom(17))("format %i: the text that earned the best score outla
   await answers.reset(id);
   expect(await attempts.state(id)).toMatchObject({ best: 10, bestText: "export const second = 2;\n" });
 });
+
+test.each(formatsFrom(19))(
+  "format %i: the route, the place in a step, and an earlier text's verdict",
+  async (format) => {
+    const learner = copyOf(`${format}/learner`);
+    const { answers, attempts, records } = workIn(new DiskStore({ course: learner, learner }));
+    expect(await records.progress()).toMatchObject({
+      route: { id: "service" },
+      chapters: { "05-two-generals": { readAt: expect.any(String), step: { id: "lost-message", cell: "first-run" } } },
+    });
+    const { file } = await answers.save(id, "export const first = 1;\n", (await answers.read(id)).version);
+    expect(await attempts.state(id)).toMatchObject({ outdated: null, last: { version: file.version } });
+  },
+);

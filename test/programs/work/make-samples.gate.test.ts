@@ -50,19 +50,26 @@ const notebookWith = (source: string, metadata: object = { distlab: { id: chapte
   ],
 });
 
-/** Answers an exercise twice, opens hints and a solution, reads and completes a chapter, predicts and practises. */
+/** Answers an exercise twice, opens hints and a solution, chooses a route, completes a chapter, predicts and practises. */
 async function work(store: Store): Promise<void> {
   const exercise = course({ maxScore: 10 });
   const check = (which: string) => exercise.check(which, "!".repeat(10));
-  const { answers, attempts, records } = workIn(store, { ...exercise, check });
+  const metadata = async () => ({ ...(await exercise.metadata()), checksVersion: "first-checks" });
+  const { answers, attempts, records } = workIn(store, { ...exercise, metadata, check });
   const save = async (text: string) => answers.save(id, text, (await answers.read(id)).version);
   await save("export const first = 1;\n");
+  await attempts.check(id, undefined);
   await answers.reset(id);
   await save("export const second = 2;\n");
   await attempts.hint(id);
   await attempts.solution(id, true);
   await attempts.check(id, undefined);
-  await records.changeProgress(chapter, { cell: "second", ran: ["first-run", "second"] });
+  await save("export const second = 3;\n");
+  await save("export const second = 2;\n");
+  const at = new Date().toISOString();
+  const step = { id: "lost-message", cell: "first-run", below: -45 };
+  await records.changeProgress(chapter, { cell: "second", ran: ["first-run", "second"], readAt: at, step });
+  await records.mergeProgress({ route: { id: "service", at } });
   await records.predict(`${chapter}/x`, { answer: "never", confidence: 0.8 });
   await records.withEarnedTasks([
     { id: chapter, exercises: [{ id, points: 10, best: 10, passed: true }], predictions: [] },
@@ -71,7 +78,7 @@ async function work(store: Store): Promise<void> {
   const complaint = { number: 2, stage: 1, goal: "Read less", hints: ["Look.", "Look again."] };
   await attempts.hintOfComplaint("03-building-blocks/wrong-gate", complaint, false);
   const problem = roundOf(kindOf(`${chapter}/retries`), 1)[0]!;
-  const answered = { answer: mark(problem, []).right, isRight: true, isInRound: true, at: new Date().toISOString() };
+  const answered = { answer: mark(problem, []).right, isRight: true, isInRound: true, at };
   await records.addPracticeAttempt({ id: problem.kind, given: problem.given, ...answered });
   const incident = roundOf(complaints[0]!, 1)[0]!;
   const diagnosed = { ...answered, answer: mark(incident, []).right };
@@ -96,6 +103,10 @@ test("a learner's folder", async () => {
   expect(readdirSync(join(folders.learner, ".distlab"))).toEqual(
     expect.arrayContaining(["exercises.json", "done.json"]),
   );
+  expect(JSON.parse(readFileSync(join(folders.learner, ".distlab/exercises.json"), "utf8"))[id]).toMatchObject({
+    earlierChecks: [{ fingerprint: expect.any(String), checksVersion: "first-checks" }],
+    editedFrom: { fingerprint: expect.any(String) },
+  });
 });
 
 test("a site's saved file, and its reading position and route in localStorage", async () => {

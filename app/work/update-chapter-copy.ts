@@ -2,6 +2,7 @@
 import { changedCellsSince, digestsOf, digestsOfCell, isUntouchedCopy, type ChapterDigests } from "./chapter-digests";
 import { parseNotebook } from "../notebook/nbformat";
 import type { MergeSide } from "./merge-chapter";
+import { migrateBase } from "./migrations/copy-base";
 import { withNotebookNotice } from "../notebook/notice";
 import { readNotebook, type Notebook } from "../notebook/notebook";
 
@@ -76,20 +77,6 @@ async function releasedSources(
 /** A stored base, or for a copy without one an empty base, against which every cell counts as the reader's. */
 async function readBase(name: string, storage: ChapterCopyStorage): Promise<CopyBase> {
   return (await storage.readBase(name)) ?? { file: "", cells: {} };
-}
-
-/**
- * Migrates the base of an up-to-date copy, if an earlier release wrote it. Such a base lacks the cells' texts, and has
- * wrong digests if its server ran during an update.
- */
-async function migrateBase(
-  name: string,
-  base: CopyBase,
-  chapter: ChapterText,
-  storage: ChapterCopyStorage,
-): Promise<void> {
-  if (base.sources !== undefined) return;
-  await storage.writeBase(name, { ...parseMergeSide(chapter, storage.digest).digests, earlier: base.earlier ?? [] });
 }
 
 /** Whether this tab has an older chapter than the copy. A teacher who reverts a change also publishes an older one. */

@@ -7,6 +7,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { makeCourse, type CourseFolder } from "../support/course";
 import { stub } from "../support/fixture";
 import { cellOf, newContext, open, poll, run, savedIs, TestServer } from "../support/harness";
+import { flush } from "../support/idle";
 import { browser, useBrowser } from "../support/session";
 
 const exercise = "14-raft-election/request-vote";
@@ -36,17 +37,34 @@ afterAll(async () => {
   course.remove();
 });
 
-test.each([1, 2, 3, 4])("the entries of format version %i open whole", async (version) => {
+async function openWith(version: number, keys = /./) {
   course.restore();
   const entries = JSON.parse(readFileSync(`test/formats/${version}/local-storage.json`, "utf8"));
-  const localStorage = Object.entries<string>(entries).map(([name, value]) => ({ name, value }));
+  const localStorage = Object.entries<string>(entries).flatMap(([name, value]) =>
+    keys.test(name) ? { name, value } : [],
+  );
   const storageState = { cookies: [], origins: [{ origin: server.origin, localStorage }] };
   const context = await newContext(browser, server, { storageState });
   const { page, faults } = await open(context, server, kept.id);
+  const marked = () => Promise.all(["a", "b", "other"].map((id) => cellOf(page, id).getByText("out of date").count()));
+  return { context, page, faults, marked };
+}
+
+test("reading a chapter shows the marks of its earlier notes, and writes nothing", async () => {
+  const { context, page, marked } = await openWith(4, /:seen:/);
+  const before = readFileSync(course.notebook(kept.id), "utf8");
+  await poll(marked).toEqual([0, 1, 0]);
+  await flush(page);
+  expect(before).not.toContain("fingerprint");
+  expect(readFileSync(course.notebook(kept.id), "utf8")).toBe(before);
+  expect(await page.evaluate(() => Object.keys(localStorage))).toContain("distlab:seen:notebooks/01-kept.ipynb");
+  await context.close();
+});
+
+test.each([1, 2, 3, 4])("the entries of format version %i open whole", async (version) => {
+  const { context, page, faults, marked } = await openWith(version);
   await poll(() => readFileSync(course.notebook(kept.id), "utf8")).toContain("A note that was not saved.");
   if (version > 1) {
-    const marked = () =>
-      Promise.all(["a", "b", "other"].map((id) => cellOf(page, id).getByText("out of date").count()));
     await poll(marked).toEqual([0, 1, 0]);
     // A note of today beside the earlier ones.
     await run(page, "other");

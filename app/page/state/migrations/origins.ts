@@ -1,6 +1,6 @@
 /**
  * Up to 0.13.0, the origins of a notebook's results were in localStorage, and went into a saved file from there. They
- * move into the notebook when it is opened. Read a second time, they would replace newer ones, so they are removed.
+ * move into the notebook with its next change.
  */
 import type { RunFingerprints } from "../../../notebook/dependencies/analysis";
 import { fingerprintOf } from "../../../notebook/fingerprint";
@@ -13,10 +13,9 @@ import { StoredValue } from "../storage/stored-value";
 
 const originsKeyOf = (path: string): string => namespacedKey(`seen:${path.replace(/^\.distlab\//, "")}`);
 
-/** Removes a notebook's origins from localStorage, and returns those of its present results, by cell id. */
-export function takeOriginsFromStorage(path: string, { cells }: Notebook): ReadonlyMap<string, Origin> {
+/** The origins of a notebook's present results, by cell id. */
+export function originsInStorage(path: string, { cells }: Notebook): ReadonlyMap<string, Origin> {
   const { seen } = new StoredValue<{ seen: unknown }>(originsKeyOf(path)).value ?? {};
-  for (const key of [originsKeyOf(path), namespacedKey(`texts:${path}`)]) localStorage.removeItem(key);
   if (!(seen instanceof Map)) return new Map();
   return new Map(
     cells.flatMap((cell) => {
@@ -27,7 +26,12 @@ export function takeOriginsFromStorage(path: string, { cells }: Notebook): Reado
   );
 }
 
-/** For a saved file: the origins of those notebooks among `paths` that have not been opened since. Null if none has any. */
+/** Call it once the notebook has these origins, or they would be taken for those of later results from Jupyter. */
+export function removeOriginsFromStorage(path: string): void {
+  for (const key of [originsKeyOf(path), namespacedKey(`texts:${path}`)]) localStorage.removeItem(key);
+}
+
+/** For a saved file: the origins of those notebooks among `paths` that have not changed since. Null if none has any. */
 export function exportOrigins(paths: readonly string[]): JsonFields | null {
   const entries = paths
     .map((path) => [path, [localStorage.getItem(originsKeyOf(path))]] as const)

@@ -19,7 +19,7 @@ import type { Cell, Notebook, Output } from "../../../notebook/notebook";
 import type { ChapterDocument } from "../chapter/document";
 import type { StoredValue } from "../storage/stored-value";
 import { runsIn } from "../migrations/kernel-record";
-import { takeOriginsFromStorage } from "../migrations/origins";
+import { originsInStorage, removeOriginsFromStorage } from "../migrations/origins";
 import { storedKernelRecordOf } from "./kernel-records";
 import { hasResult, haveSameResult, resultKeyOf, storedOriginOf, withOrigins, type Origin } from "./origins";
 import { delay } from "../../pending-work";
@@ -111,7 +111,8 @@ export class Freshness {
         if (kind === "dead" || kind === "restarting") this.#storeKernelRecord(new Map(), []);
       }),
     );
-    this.document.change((notebook) => withOrigins(notebook, takeOriginsFromStorage(this.path, notebook)));
+    for (const [id, origin] of originsInStorage(this.path, loaded))
+      this.#knownOrigins.set(`${id}\n${origin.result}`, origin);
     this.#cancelUpdate ??= delay("marks", debounceMs, () => this.#updateIfChangedByReader());
   }
 
@@ -120,8 +121,8 @@ export class Freshness {
     this.#cancelUpdate = undefined;
     const course = await this.loadCourse().catch(() => null);
     const hasOtherCode = course !== null && codeKeyOf(codeCellsOf(course)) !== this.#codeKey;
-    if (hasOtherCode || this.#hasChanged || this.document.cells.some((cell) => storedOriginOf(cell)))
-      this.#updateSoon();
+    const hasOrigins = this.#knownOrigins.size > 0 || this.document.cells.some((cell) => storedOriginOf(cell));
+    if (hasOtherCode || this.#hasChanged || hasOrigins) this.#updateSoon();
   }
 
   close(): void {
@@ -185,18 +186,13 @@ export class Freshness {
   #originOf(cell: Cell): RunFingerprints | undefined {
     const stored = storedOriginOf(cell);
     if (stored !== undefined && stored.isAssumed !== true) return stored;
-    const known = this.#knownOrigins.get(`${cell.id}
-${resultKeyOf(cell)}`);
+    const known = this.#knownOrigins.get(`${cell.id}\n${resultKeyOf(cell)}`);
     return this.#courseOriginOf(cell) ?? (known?.isAssumed === true ? (stored ?? known) : (known ?? stored));
   }
 
   #remember(cell: Cell, inputs: RunFingerprints, isAssumed: boolean): Origin {
     const origin = { ...inputs, result: resultKeyOf(cell), isAssumed };
-    this.#knownOrigins.set(
-      `${cell.id}
-${origin.result}`,
-      origin,
-    );
+    this.#knownOrigins.set(`${cell.id}\n${origin.result}`, origin);
     return origin;
   }
 
@@ -219,7 +215,9 @@ ${origin.result}`,
     if (this.#loadedNotebook !== null) this.#readOrigins(this.#loadedNotebook);
     this.#loadedNotebook = null;
     this.#readOrigins(this.document.notebook.peek());
-    if (this.#hasChanged) this.document.change((notebook) => withOrigins(notebook, this.#recordedInputs.peek()));
+    if (!this.#hasChanged) return;
+    this.document.change((notebook) => withOrigins(notebook, this.#recordedInputs.peek()));
+    removeOriginsFromStorage(this.path);
   }
 
   async #update(): Promise<void> {

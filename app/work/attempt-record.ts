@@ -2,24 +2,31 @@
  * Describes what .distlab/exercises.json stores for one exercise. after-check.ts writes a check into a record, and
  * standing.ts interprets it. In a merge, the newer record is the one whose answer the learner goes on with.
  */
+import { hasStages } from "../../lib/course/grading/forms";
 import type { StageCheckOptions } from "../../lib/course/grading/processes/messages";
-import type { MeasuredAttempt } from "../../lib/course/grading/result";
+import type { ExerciseForm, ExerciseResult, MeasuredAttempt } from "../../lib/course/grading/result";
 import type { CheckedVersion, LastCheck, TextIdentity } from "../course/api-types";
 import * as is from "../course/records/fields";
+import { isObject } from "../notebook/json";
 import { inOrderOfTime, keptChecks, verdictsIn } from "./checked-texts";
 
 const objects = is.listOf(is.objectWith({}));
 
-export const storedCheck = is.objectWith<LastCheck>({
-  at: is.text,
-  version: is.text,
-  result: is.objectWith({
-    checks: objects,
-    problems: is.listOf(is.text),
-    stages: is.optional(objects),
-    ladder: is.optional(is.objectWith({ steps: objects })),
-  }),
-});
+const storedResult: is.Kind<ExerciseResult> = {
+  read(stored, report) {
+    const needsStages = isObject(stored) && hasStages({ form: stored["form"] as ExerciseForm });
+    const result = is.objectWith<ExerciseResult>({
+      checks: objects,
+      problems: is.listOf(is.text),
+      stages: needsStages ? objects : is.optional(objects),
+      ladder: is.optional(is.objectWith({ steps: objects })),
+    });
+    return result.read(stored, report);
+  },
+  merge: is.newest,
+};
+
+export const storedCheck = is.objectWith<LastCheck>({ at: is.text, version: is.text, result: storedResult });
 
 const measuredAttempt = is.objectWith<MeasuredAttempt & { readonly version: string }>({
   measures: objects,

@@ -114,7 +114,7 @@ test.each(["constructor", "__proto__"])("a notebook named %s has progress like a
   expect([(await map()).chapters[0]!.progress?.ran, await records.warnings()]).toEqual([["x"], []]);
 });
 
-test.each([{ ladder: {} }, { ladder: { steps: [null] } }, { stages: 3 }])(
+test.each([{ ladder: {} }, { ladder: { steps: [null] } }, { stages: 3 }, { stages: undefined }])(
   "a stored result with %j is reported and ignored, and all points count",
   async (damage) => {
     const result = { form: "repair", passed: true, checks: [], problems: [], stages: [], ...damage };

@@ -65,7 +65,8 @@ test("a chapter looks as its reader likes it before the script is there", async 
   await page.addInitScript(`
       localStorage.setItem("distlab:theme", "dark");
       localStorage.setItem("distlab:outcomes", "shown");
-      localStorage.setItem("distlab:place:01-a-long-chapter", "cell-12@30");`);
+      localStorage.setItem("distlab:place:01-a-long-chapter", "cell-12@30");
+      localStorage.setItem("distlab:place-at:01-a-long-chapter", new Date().toISOString());`);
   // An address of the kind that earlier versions had.
   await page.goto(`${server.origin}/#/01-a-long-chapter`);
   await page.locator('html[data-theme="dark"] [data-cell="cell-12"]').waitFor();

@@ -16,7 +16,7 @@ const parts = rowsOf(planOf("Ninety minutes")).flatMap(([, what = ""]) => linksI
 export const folderFor = (part: string): string | undefined =>
   process.env["DISTLAB_STOPS"] && join(process.env["DISTLAB_STOPS"], part.replaceAll(/\W/g, ""));
 
-export async function open(part: string): Promise<Page> {
+export async function open(part: string, prepare?: (page: Page) => Promise<unknown>): Promise<Page> {
   const context = await newContext(browser, server, {
     viewport: { width: 1280, height: 720 },
     reducedMotion: "reduce",
@@ -30,6 +30,7 @@ export async function open(part: string): Promise<Page> {
   });
   // A room reaches the course over plain HTTP, where a page lacks this function.
   await page.addInitScript("delete Crypto.prototype.randomUUID");
+  await prepare?.(page);
   await page.goto(
     `${server.origin}/${linksIn(planOf("Ninety minutes") + planOf("Half a day")).find(({ words }) => words === part)!.address}`,
   );

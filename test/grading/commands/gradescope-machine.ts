@@ -17,14 +17,16 @@ export const node = { name: "node/bin/node", bytes: readFileSync(process.execPat
 export const store = "24-build-a-store/store";
 export const files = gradescopeFiles(root, [id, store], node, 1);
 
-beforeAll(() => {
-  for (const { name, bytes, isExecutable } of files) {
+export function install(archive: typeof files): void {
+  rmSync(at("source"), { recursive: true, force: true });
+  for (const { name, bytes, isExecutable } of archive) {
     mkdirSync(dirname(at("source", name)), { recursive: true });
     writeFileSync(at("source", name), bytes, { mode: isExecutable ? 0o755 : 0o644 });
   }
   cpSync(at("source/run_autograder"), at("run_autograder"));
   expect(spawnSync("bash", [at("source/setup.sh")]).status).toBe(0);
-});
+}
+beforeAll(() => install(files));
 
 /** Only root may give a namespace all users. Others run the grader as they are. */
 export const isRoot = process.platform === "linux" && process.getuid?.() === 0;

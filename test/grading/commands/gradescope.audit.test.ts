@@ -1,19 +1,19 @@
 /** The options of the grader for Gradescope: delayed results, other seeds, and a lab's last stage. */
-import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { readMutant } from "../../../app/course/mutants/read";
 import { gradescopeFiles, type GradescopeOptions } from "../../../app/classroom/portable/gradescope";
 import { root } from "../class/submissions/class";
-import { type Results, at, judged, node, store } from "./gradescope-machine";
+import { type Results, files, install, judged, node, store } from "./gradescope-machine";
 
 const receiver = "05-two-generals/idempotent-receiver";
 
 test("results can be delayed, and any text gives other seeds", async () => {
   const failing = readMutant(root, receiver, "last-only").source;
-  onTestFinished(() => cpSync(at("source/run_autograder"), at("run_autograder")));
+  onTestFinished(() => install(files));
   const testsWith = async (options: GradescopeOptions): Promise<Results["tests"]> => {
-    writeFileSync(at("run_autograder"), gradescopeFiles(root, [receiver], node, undefined, options)[1]!.bytes);
+    install(gradescopeFiles(root, [receiver], node, undefined, options));
     return (await judged(failing, "idempotent-receiver.ts")).tests;
   };
   const [usual, exam] = [

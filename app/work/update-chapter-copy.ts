@@ -2,7 +2,7 @@
 import { changedCellsSince, digestsOf, digestsOfCell, isUntouchedCopy, type ChapterDigests } from "./chapter-digests";
 import { parseNotebook } from "../notebook/nbformat";
 import type { MergeSide } from "./merge-chapter";
-import { migrateBase } from "./migrations/copy-base";
+import { repairedBase } from "./migrations/copy-base";
 import { withNotebookNotice } from "../notebook/notice";
 import { readNotebook, type Notebook } from "../notebook/notebook";
 
@@ -113,7 +113,11 @@ export async function updateChapterCopy(name: string, storage: ChapterCopyStorag
   ]);
   if (chapter === null || copy === null) return;
   // A base's `file` is its chapter's version id.
-  if (base.file === chapter.version) return migrateBase(name, base, chapter, storage);
+  if (base.file === chapter.version) {
+    const repaired = repairedBase(base, chapter.text, storage.digest);
+    if (repaired !== null) await storage.writeBase(name, repaired);
+    return;
+  }
   if (await isOutdatedTab(base, chapter, storage)) return;
   const mine = parseMergeSide({ text: copy, version: "" }, storage.digest);
   const theirs = parseMergeSide(chapter, storage.digest);

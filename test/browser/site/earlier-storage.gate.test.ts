@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { makeCourse, type CourseFolder } from "../support/course";
 import { stub } from "../support/fixture";
-import { cellOf, newContext, open, poll, run, savedIs, TestServer } from "../support/harness";
+import { cellOf, expectOnce, newContext, open, poll, run, savedIs, TestServer } from "../support/harness";
 import { flush } from "../support/idle";
 import { browser, useBrowser } from "../support/session";
 
@@ -57,7 +57,7 @@ test("reading a chapter shows the marks of its earlier notes, and writes nothing
   await flush(page);
   expect(before).not.toContain("fingerprint");
   expect(readFileSync(course.notebook(kept.id), "utf8")).toBe(before);
-  expect(await page.evaluate(() => Object.keys(localStorage))).toContain("distlab:seen:notebooks/01-kept.ipynb");
+  expectOnce(await page.evaluate(() => Object.keys(localStorage))).toContain("distlab:seen:notebooks/01-kept.ipynb");
   await context.close();
 });
 

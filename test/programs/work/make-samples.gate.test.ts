@@ -58,11 +58,11 @@ async function work(store: Store): Promise<void> {
   const { answers, attempts, records } = workIn(store, { ...exercise, metadata, check });
   const save = async (text: string) => answers.save(id, text, (await answers.read(id)).version);
   await save("export const first = 1;\n");
+  await attempts.hint(id);
+  await attempts.solution(id, true);
   await attempts.check(id, undefined);
   await answers.reset(id);
   await save("export const second = 2;\n");
-  await attempts.hint(id);
-  await attempts.solution(id, true);
   await attempts.check(id, undefined);
   await save("export const second = 3;\n");
   await save("export const second = 2;\n");

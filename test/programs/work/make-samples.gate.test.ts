@@ -64,6 +64,7 @@ async function work(store: Store): Promise<void> {
   await answers.reset(id);
   await save("export const second = 2;\n");
   await attempts.check(id, undefined);
+  // An edit that is undone sets `editedFrom`.
   await save("export const second = 3;\n");
   await save("export const second = 2;\n");
   const at = new Date().toISOString();

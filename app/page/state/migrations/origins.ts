@@ -26,7 +26,7 @@ export function originsInStorage(path: string, { cells }: Notebook): ReadonlyMap
   );
 }
 
-/** Call it once the notebook has these origins, or they would be taken for those of later results from Jupyter. */
+/** Call it once the notebook stores its `originsInStorage`, or they would be taken for those of later results from Jupyter. */
 export function removeOriginsFromStorage(path: string): void {
   for (const key of [originsKeyOf(path), namespacedKey(`texts:${path}`)]) localStorage.removeItem(key);
 }

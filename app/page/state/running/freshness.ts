@@ -43,6 +43,8 @@ const debounceMs = 200;
 const codeKeyOf = (cells: readonly CellCode[]): string =>
   cells.map(({ id, source, given }) => `${id}\n${source}\n${given}`).join("\n");
 
+const originKeyOf = (cellId: string, result: string): string => `${cellId}\n${result}`;
+
 export class Freshness {
   /** By cell id. */
   readonly outdatedReasons: ReadonlySignal<ReadonlyMap<string, OutdatedReason>> = computed(() => this.#computeMarks());
@@ -112,7 +114,7 @@ export class Freshness {
       }),
     );
     for (const [id, origin] of originsInStorage(this.path, loaded))
-      this.#knownOrigins.set(`${id}\n${origin.result}`, origin);
+      this.#knownOrigins.set(originKeyOf(id, origin.result), origin);
     this.#cancelUpdate ??= delay("marks", debounceMs, () => this.#updateIfChangedByReader());
   }
 
@@ -186,13 +188,13 @@ export class Freshness {
   #originOf(cell: Cell): RunFingerprints | undefined {
     const stored = storedOriginOf(cell);
     if (stored !== undefined && stored.isAssumed !== true) return stored;
-    const known = this.#knownOrigins.get(`${cell.id}\n${resultKeyOf(cell)}`);
+    const known = this.#knownOrigins.get(originKeyOf(cell.id, resultKeyOf(cell)));
     return this.#courseOriginOf(cell) ?? (known?.isAssumed === true ? (stored ?? known) : (known ?? stored));
   }
 
   #remember(cell: Cell, inputs: RunFingerprints, isAssumed: boolean): Origin {
     const origin = { ...inputs, result: resultKeyOf(cell), isAssumed };
-    this.#knownOrigins.set(`${cell.id}\n${origin.result}`, origin);
+    this.#knownOrigins.set(originKeyOf(cell.id, origin.result), origin);
     return origin;
   }
 

@@ -179,7 +179,7 @@ test("a result is out of date where a tab that is gone has changed the shared ke
   for (const tab of tabs) expect([shownBy(tab, "ofA"), tab.freshness.outdatedReasons.peek().size]).toEqual([["10"], 0]);
 });
 
-test("the origins that 0.13.0 kept in the browser move into the notebook", async () => {
+test("the origins that 0.13.0 kept in the browser move into the notebook with its next change", async () => {
   const { tabs } = await played({
     steps: [{ after: 0, tab: 0, act: "edit" }],
     isShared: true,
@@ -191,12 +191,16 @@ test("the origins that 0.13.0 kept in the browser move into the notebook", async
   files[0] = files[0]!.replace(sourceOf("base", 0), sourceOf("base", 10));
   const seen = { $map: [[`other\n${fingerprintOf("\n0")}`, record]] };
   localStorage.setItem("seen:x.ipynb", JSON.stringify({ text: "", seen }));
-  for (const browser of ["the same", "another"]) {
-    const tab = await openTab(new StubKernel(false, () => 5));
-    await settle();
-    expect([...tab.freshness.outdatedReasons.peek().keys()], browser).toEqual(["other"]);
-    expect(localStorage.getItem("seen:x.ipynb")).toBeNull();
-  }
+  const reading = await openTab(new StubKernel(false, () => 5));
+  await settle();
+  expect([...reading.freshness.outdatedReasons.peek().keys()]).toEqual(["other"]);
+  expect([files.length, localStorage.getItem("seen:x.ipynb")]).toEqual([1, expect.any(String)]);
+  reading.run("base");
+  await settle();
+  expect(localStorage.getItem("seen:x.ipynb")).toBeNull();
+  const later = await openTab(new StubKernel(false, () => 5));
+  await settle();
+  expect([...later.freshness.outdatedReasons.peek().keys()]).toEqual(["other"]);
 });
 
 test("opening a notebook does not write it", async () => {
